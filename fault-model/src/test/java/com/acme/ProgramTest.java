@@ -47,7 +47,7 @@ class ProgramTest {
         }
     }
 
-    private static void say(Object what) {
+    private static void print(Object what) {
         Kronos.observe(new Said(String.valueOf(what)));
     }
 
@@ -67,15 +67,17 @@ class ProgramTest {
         return new TestRun(Settings.of(3), new Does(NODE, main).named("it"));
     }
 
-    private static List<String> said(TestRun run) {
+    private static List<String> printedLines(TestRun run) {
         return run.lines(List.of(Said.class));
     }
 
     @Test
     void runsAtEveryStartOfItsNode() {
         var run =
-                run(_ -> say("begins")).during(1000, 3000, new Crash(List.of(), HERE)).until(5000);
-        assertThat(said(run)).containsExactly("0 begins", "3000 begins");
+                run(_ -> print("begins"))
+                        .during(1000, 3000, new Crash(List.of(), HERE))
+                        .until(5000);
+        assertThat(printedLines(run)).containsExactly("0 begins", "3000 begins");
     }
 
     @Test
@@ -86,15 +88,15 @@ class ProgramTest {
                                     try {
                                         while (true) {
                                             machine.sleep(Duration.ofSeconds(2));
-                                            say("awake");
+                                            print("awake");
                                         }
                                     } finally {
-                                        say("over");
+                                        print("over");
                                     }
                                 })
                         .during(3000, 10_000, new Crash(List.of(), HERE))
                         .until(13_000);
-        assertThat(said(run)).containsExactly("2000 awake", "12000 awake");
+        assertThat(printedLines(run)).containsExactly("2000 awake", "12000 awake");
     }
 
     @Test
@@ -103,10 +105,11 @@ class ProgramTest {
                 run(machine ->
                                 machine.newThread("ticker")
                                         .scheduleAtFixedRate(
-                                                () -> say("tick"), 1, 1, TimeUnit.SECONDS))
+                                                () -> print("tick"), 1, 1, TimeUnit.SECONDS))
                         .during(2500, 2700, new Crash(List.of(), HERE))
                         .until(5000);
-        assertThat(said(run)).containsExactly("1000 tick", "2000 tick", "3700 tick", "4700 tick");
+        assertThat(printedLines(run))
+                .containsExactly("1000 tick", "2000 tick", "3700 tick", "4700 tick");
     }
 
     @Test
@@ -114,13 +117,13 @@ class ProgramTest {
         var run =
                 run(
                                 machine -> {
-                                    machine.newThread("other").execute(() -> say("other"));
+                                    machine.newThread("other").execute(() -> print("other"));
                                     machine.sleep(Duration.ofSeconds(2));
-                                    say("awake");
+                                    print("awake");
                                 })
                         .during(1000, 6000, new Pause(HERE))
                         .until(9000);
-        assertThat(said(run)).containsExactly("0 other", "6000 awake");
+        assertThat(printedLines(run)).containsExactly("0 other", "6000 awake");
     }
 
     @Test
@@ -131,8 +134,8 @@ class ProgramTest {
                                     long nanos = machine.nanoTime();
                                     var began = machine.clock().instant();
                                     machine.sleep(Duration.ofSeconds(10));
-                                    say(rounded(Duration.ofNanos(machine.nanoTime() - nanos)));
-                                    say(
+                                    print(rounded(Duration.ofNanos(machine.nanoTime() - nanos)));
+                                    print(
                                             rounded(
                                                     Duration.between(
                                                             began, machine.clock().instant())));
@@ -143,7 +146,7 @@ class ProgramTest {
                                 60_000,
                                 new ClockSkew(HERE, new ClockStep(Duration.ofHours(1).toNanos())))
                         .until(20_000);
-        assertThat(said(run)).containsExactly("9090 PT10S", "9090 PT1H10S");
+        assertThat(printedLines(run)).containsExactly("9090 PT10S", "9090 PT1H10S");
     }
 
     /// Without the microseconds that a thread needs to wake up.
@@ -158,23 +161,27 @@ class ProgramTest {
                                 machine -> {
                                     Runnable task =
                                             () -> {
-                                                say(Thread.currentThread() == null ? "" : "begins");
+                                                print(
+                                                        Thread.currentThread() == null
+                                                                ? ""
+                                                                : "begins");
                                                 sleep(machine, 100);
-                                                say("ends");
+                                                print("ends");
                                             };
                                     var one = machine.newThread("one");
                                     one.execute(task);
                                     one.execute(task);
                                 })
                         .until(1000);
-        assertThat(said(run)).containsExactly("0 begins", "100 ends", "100 begins", "200 ends");
+        assertThat(printedLines(run))
+                .containsExactly("0 begins", "100 ends", "100 begins", "200 ends");
     }
 
     private static void sleep(Machine machine, long millis) {
         try {
             machine.sleep(Duration.ofMillis(millis));
         } catch (InterruptedException e) {
-            say("interrupted");
+            print("interrupted");
         }
     }
 
@@ -188,16 +195,16 @@ class ProgramTest {
                                         int task = i;
                                         two.execute(() -> {
                                             sleep(machine, 100);
-                                            say(task);
+                                            print(task);
                                         });
                                     }
                                     machine.sleep(Duration.ofMillis(50));
                                     two.shutdown();
-                                    say(two.awaitTermination(10, TimeUnit.MILLISECONDS));
-                                    say(two.awaitTermination(10, TimeUnit.SECONDS));
+                                    print(two.awaitTermination(10, TimeUnit.MILLISECONDS));
+                                    print(two.awaitTermination(10, TimeUnit.SECONDS));
                                 })
                         .until(1000);
-        assertThat(said(run))
+        assertThat(printedLines(run))
                 .containsExactly("60 false", "100 0", "100 1", "200 2", "200 3", "200 true");
     }
 
@@ -215,20 +222,20 @@ class ProgramTest {
                                     try {
                                         answer.get(10, TimeUnit.MILLISECONDS);
                                     } catch (TimeoutException e) {
-                                        say("too late");
+                                        print("too late");
                                     }
-                                    say(answer.get());
+                                    print(answer.get());
                                     try {
                                         other.submit(() -> Integer.parseInt("no")).get();
                                     } catch (ExecutionException e) {
-                                        say(e.getCause().getClass().getSimpleName());
+                                        print(e.getCause().getClass().getSimpleName());
                                     }
                                     var late = other.submit(() -> sleep(machine, 1000));
                                     machine.sleep(Duration.ofMillis(100));
                                     late.cancel(true);
                                 })
                         .until(1000);
-        assertThat(said(run))
+        assertThat(printedLines(run))
                 .containsExactly(
                         "10 too late", "100 42", "100 NumberFormatException", "200 interrupted");
     }
@@ -239,14 +246,18 @@ class ProgramTest {
                 run(
                                 machine -> {
                                     var thread = machine.newThread("timer");
-                                    thread.schedule(() -> say("never"), 200, TimeUnit.MILLISECONDS)
+                                    thread.schedule(
+                                                    () -> print("never"),
+                                                    200,
+                                                    TimeUnit.MILLISECONDS)
                                             .cancel(false);
-                                    thread.schedule(() -> say("once"), 150, TimeUnit.MILLISECONDS);
+                                    thread.schedule(
+                                            () -> print("once"), 150, TimeUnit.MILLISECONDS);
                                     var delayed =
                                             thread.scheduleWithFixedDelay(
                                                     () -> {
                                                         sleep(machine, 50);
-                                                        say("delayed");
+                                                        print("delayed");
                                                     },
                                                     100,
                                                     100,
@@ -255,7 +266,7 @@ class ProgramTest {
                                     delayed.cancel(false);
                                 })
                         .until(1000);
-        assertThat(said(run)).containsExactly("150 delayed", "150 once", "300 delayed");
+        assertThat(printedLines(run)).containsExactly("150 delayed", "150 once", "300 delayed");
     }
 
     @Test
@@ -264,8 +275,8 @@ class ProgramTest {
                 run(
                                 machine -> {
                                     var disk = machine.disk();
-                                    say(disk.get("term", 0) + " " + disk.get("vote", "none"));
-                                    say(disk.names("log/"));
+                                    print(disk.get("term", 0) + " " + disk.get("vote", "none"));
+                                    print(disk.names("log/"));
                                     disk.put("term", disk.get("term", 0) + 1);
                                     disk.put("log/1", "a");
                                     disk.flush();
@@ -276,7 +287,7 @@ class ProgramTest {
                         .during(1000, 2000, new Crash(List.of(), HERE))
                         .during(3000, 4000, new Wipe(HERE))
                         .until(5000);
-        assertThat(said(run))
+        assertThat(printedLines(run))
                 .containsExactly(
                         "0 0 none",
                         "0 []",
@@ -291,16 +302,16 @@ class ProgramTest {
         var run =
                 run(
                                 machine -> {
-                                    say(machine.disk().get("x", 0));
+                                    print(machine.disk().get("x", 0));
                                     machine.disk().put("x", 1);
                                     machine.disk().flush(Duration.ofMillis(300));
-                                    say("flushed");
+                                    print("flushed");
                                 })
                         .during(0, 2900, new SlowDisk(HERE, 2))
                         .during(500, 1000, new Crash(List.of(), HERE))
                         .during(2000, 3000, new Crash(List.of(), HERE))
                         .until(4000);
-        assertThat(said(run))
+        assertThat(printedLines(run))
                 .containsExactly("0 0", "1000 0", "1600 flushed", "3000 1", "3300 flushed");
     }
 
@@ -311,14 +322,14 @@ class ProgramTest {
                                 machine -> {
                                     machine.tasksTake(Duration.ofMillis(100));
                                     var one = machine.newThread("one");
-                                    one.execute(() -> say("a"));
-                                    one.execute(() -> say("b"));
+                                    one.execute(() -> print("a"));
+                                    one.execute(() -> print("b"));
                                     machine.newThread("timer")
-                                            .schedule(() -> say("due"), 1, TimeUnit.SECONDS);
+                                            .schedule(() -> print("due"), 1, TimeUnit.SECONDS);
                                 })
                         .during(500, 5000, new SlowNode(HERE, 3, Duration.ZERO))
                         .until(6000);
-        assertThat(said(run)).containsExactly("100 a", "200 b", "1300 due");
+        assertThat(printedLines(run)).containsExactly("100 a", "200 b", "1300 due");
     }
 
     @Test
@@ -326,7 +337,7 @@ class ProgramTest {
         Main echo = machine -> machine.onMessage((from, what) -> machine.send(from, what + "!"));
         Main caller =
                 machine -> {
-                    machine.onMessage((from, what) -> say(from + " says " + what));
+                    machine.onMessage((from, what) -> print(from + " says " + what));
                     machine.send("echo", "hello");
                 };
         var run =
@@ -335,7 +346,7 @@ class ProgramTest {
                                 new Does(new NodeId("n2"), echo).named("echo"),
                                 new Does(NODE, caller).named("caller"))
                         .until(1000);
-        assertThat(said(run)).singleElement().asString().endsWith("echo says hello!");
+        assertThat(printedLines(run)).singleElement().asString().endsWith("echo says hello!");
     }
 
     @Test
@@ -368,11 +379,11 @@ class ProgramTest {
 
     @Test
     void randomNumbersAreReproducibleAndDifferBetweenPrograms() {
-        Main dice = machine -> say(machine.random().nextInt(1_000_000_000));
-        var first = said(run(dice).until(1));
-        assertThat(said(run(dice).until(1))).isEqualTo(first);
+        Main dice = machine -> print(machine.random().nextInt(1_000_000_000));
+        var first = printedLines(run(dice).until(1));
+        assertThat(printedLines(run(dice).until(1))).isEqualTo(first);
         var other = new TestRun(Settings.of(3), new Does(NODE, dice).named("other"));
-        assertThat(said(other.until(1))).hasSize(1).isNotEqualTo(first);
+        assertThat(printedLines(other.until(1))).hasSize(1).isNotEqualTo(first);
     }
 
     @Test

@@ -23,19 +23,19 @@ import java.util.Objects;
 public final class FileNames {
 
     /// The total and free space that every simulated file system reports.
-    private static final long SPACE = 100L << 30;
+    private static final long REPORTED_DISK_BYTES = 100L << 30;
 
     private FileNames() {}
 
     /// Returns the calling program's file tree; null outside a simulation, or if it has none.
-    private static HostFileSystem folder() {
+    private static HostFileSystem fileSystem() {
         var jvm = ProgramThreads.jvm();
-        return jvm == null ? null : jvm.folder();
+        return jvm == null ? null : jvm.fileSystem();
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static File getFileForSysCalls(UnixFileSystem system, File file) {
-        var folder = folder();
+        var folder = fileSystem();
         return folder == null
                 ? system.getFileForSysCalls(file)
                 : new File(folder.real(file.getPath()));
@@ -43,57 +43,57 @@ public final class FileNames {
 
     @InPlaceOf(UnixFileSystem.class)
     public static String getPathForSysCalls(UnixFileSystem system, String path) {
-        var folder = folder();
+        var folder = fileSystem();
         return folder == null ? system.getPathForSysCalls(path) : folder.real(path);
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean createFileExclusively0(UnixFileSystem system, String path)
             throws IOException {
-        var folder = folder();
+        var folder = fileSystem();
         if (folder == null || path.isEmpty()) {
             return system.createFileExclusively0(path);
         }
         var entry = folder.entry(path);
-        if (folder.isOwn(entry)) {
+        if (folder.isModifiable(entry)) {
             return EntryCalls.create(entry, () -> system.createFileExclusively0(entry));
         }
         if (new File(path).exists()) {
             return false;
         }
-        throw new IOException(Errno.text(Errno.EACCES));
+        throw new IOException(Errno.message(Errno.EACCES));
     }
 
     /// The real directory entry, for calls that do not follow a symbolic link at the end.
-    private static File entry(File file) {
-        return new File(folder().entry(file.getPath()));
+    private static File realEntry(File file) {
+        return new File(fileSystem().entry(file.getPath()));
     }
 
     /// Whether a file is read-only for the calling program, as the user's real class path is.
-    private static boolean isForeign(File real) {
-        var folder = folder();
-        return folder != null && !folder.isOwn(real.getPath());
+    private static boolean isReadOnly(File real) {
+        var folder = fileSystem();
+        return folder != null && !folder.isModifiable(real.getPath());
     }
 
     @InPlaceOf(FileSystem.class)
     public static boolean delete(FileSystem system, File file) {
-        if (folder() == null) {
+        if (fileSystem() == null) {
             return system.delete(file);
         }
-        var entry = entry(file);
-        return !isForeign(entry)
-                && !folder().seen(entry.getPath()).equals("/")
+        var entry = realEntry(file);
+        return !isReadOnly(entry)
+                && !fileSystem().visiblePath(entry.getPath()).equals("/")
                 && EntryCalls.delete(
                         entry.getPath(), () -> ((UnixFileSystem) system).delete0(entry));
     }
 
     @InPlaceOf(FileSystem.class)
     public static boolean createDirectory(FileSystem system, File file) {
-        if (folder() == null) {
+        if (fileSystem() == null) {
             return system.createDirectory(file);
         }
-        var entry = entry(file);
-        return !isForeign(entry)
+        var entry = realEntry(file);
+        return !isReadOnly(entry)
                 && EntryCalls.makeDirectory(
                                 entry.getPath(),
                                 () -> ((UnixFileSystem) system).createDirectory0(entry))
@@ -102,13 +102,13 @@ public final class FileNames {
 
     @InPlaceOf(FileSystem.class)
     public static boolean rename(FileSystem system, File from, File to) {
-        if (folder() == null) {
+        if (fileSystem() == null) {
             return system.rename(from, to);
         }
-        var source = entry(from);
-        var target = entry(to);
-        return !isForeign(source)
-                && !isForeign(target)
+        var source = realEntry(from);
+        var target = realEntry(to);
+        return !isReadOnly(source)
+                && !isReadOnly(target)
                 && EntryCalls.rename(
                         source.getPath(),
                         target.getPath(),
@@ -122,21 +122,21 @@ public final class FileNames {
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setLastModifiedTime0(UnixFileSystem system, File file, long time) {
-        return !isForeign(file)
+        return !isReadOnly(file)
                 && EntryCalls.setAttributes(
                         file.getPath(), () -> system.setLastModifiedTime0(file, time));
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setReadOnly0(UnixFileSystem system, File file) {
-        return !isForeign(file)
+        return !isReadOnly(file)
                 && EntryCalls.setAttributes(file.getPath(), () -> system.setReadOnly0(file));
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setPermission0(
             UnixFileSystem system, File file, int access, boolean isGiven, boolean isForOwner) {
-        return !isForeign(file)
+        return !isReadOnly(file)
                 && EntryCalls.setAttributes(
                         file.getPath(),
                         () -> system.setPermission0(file, access, isGiven, isForOwner));
@@ -145,16 +145,16 @@ public final class FileNames {
     /// As in the JDK, the longest existing prefix is resolved, and the rest is normalized.
     @InPlaceOf(FileSystem.class)
     public static String canonicalize(FileSystem system, String path) throws IOException {
-        var folder = folder();
+        var folder = fileSystem();
         if (folder == null) {
             return system.canonicalize(path);
         }
         var file = new File(path);
         var parent = file.getParent();
         if (parent == null || file.exists()) {
-            return folder.seen(system.canonicalize(path));
+            return folder.visiblePath(system.canonicalize(path));
         }
-        if (folder.real(parent).equals(HostFileSystem.LOOP)) {
+        if (folder.real(parent).equals(HostFileSystem.SYMLINK_LOOP_PATH)) {
             throw new IOException("Too many levels of symbolic links");
         }
         var directory = canonicalize(system, parent);
@@ -168,7 +168,7 @@ public final class FileNames {
     /// The working directory is the root.
     @InPlaceOf(FileSystem.class)
     public static String resolve(FileSystem system, File file) {
-        return folder() == null || system.isAbsolute(file)
+        return fileSystem() == null || system.isAbsolute(file)
                 ? system.resolve(file)
                 : system.resolve("/", file.getPath());
     }
@@ -177,7 +177,7 @@ public final class FileNames {
     @InPlaceOf(UnixFileSystem.class)
     public static String[] list0(UnixFileSystem system, File file) {
         var names = system.list0(file);
-        if (names != null && folder() != null) {
+        if (names != null && fileSystem() != null) {
             Arrays.sort(names);
         }
         return names;
@@ -185,7 +185,7 @@ public final class FileNames {
 
     @InPlaceOf(FileSystem.class)
     public static long getLastModifiedTime(FileSystem system, File file) {
-        if (folder() == null) {
+        if (fileSystem() == null) {
             return system.getLastModifiedTime(file);
         }
         try {
@@ -197,41 +197,45 @@ public final class FileNames {
 
     @InPlaceOf(UnixFileSystem.class)
     public static long getSpace0(UnixFileSystem system, File file, int kind) {
-        if (folder() == null) {
+        if (fileSystem() == null) {
             return system.getSpace0(file, kind);
         }
-        return kind == FileSystem.SPACE_TOTAL || ProcessDisk.hasRoom() ? SPACE : 0;
+        return kind == FileSystem.SPACE_TOTAL || ProcessDisk.hasFreeSpace()
+                ? REPORTED_DISK_BYTES
+                : 0;
     }
 
     @InPlaceOf(FileInputStream.class)
     public static void open0(FileInputStream stream, String name) throws FileNotFoundException {
-        var folder = folder();
+        var folder = fileSystem();
         if (folder == null || name.isEmpty()) {
             stream.open0(name);
             return;
         }
-        var real = StandardInput.isOne(name) ? "/dev/null" : folder.real(name);
+        var real = StandardInput.isStdinPath(name) ? "/dev/null" : folder.real(name);
         try {
             stream.open0(real);
-            ProcessDisk.opened(stream.fd, real);
+            ProcessDisk.onOpened(stream.fd, real);
         } catch (FileNotFoundException e) {
-            throw seen(e, real, name);
+            throw withVisiblePath(e, real, name);
         }
     }
 
     @InPlaceOf(FileOutputStream.class)
     public static void open0(FileOutputStream stream, String name, boolean append)
             throws FileNotFoundException {
-        var folder = folder();
+        var folder = fileSystem();
         if (folder == null || name.isEmpty()) {
             stream.open0(name, append);
             return;
         }
         var disk = ProcessDisk.here();
         boolean isDiscarded =
-                disk == null ? StandardOutputs.isOne(name) : name.equals(Platform.SDK_DEVICE);
+                disk == null
+                        ? StandardOutputs.isOutputPath(name)
+                        : name.equals(Platform.SDK_DEVICE);
         var real = isDiscarded ? HostFileSystem.NULL_DEVICE : folder.real(name);
-        refuse(folder, real, name);
+        requireWritable(folder, real, name);
         try {
             if (disk == null || append) {
                 EntryCalls.create(
@@ -240,19 +244,19 @@ public final class FileNames {
                             stream.open0(real, append);
                             return true;
                         });
-                opened(stream.fd, real, null);
+                onOpenedForWriting(stream.fd, real, null);
             } else {
-                openEmptied(stream, real, disk);
+                openTruncated(stream, real, disk);
             }
         } catch (FileNotFoundException e) {
-            throw seen(e, real, name);
+            throw withVisiblePath(e, real, name);
         }
     }
 
     /// The disk must see the old content, so a first descriptor creates or empties the file.
-    private static void openEmptied(FileOutputStream stream, String real, ProcessDisk disk)
+    private static void openTruncated(FileOutputStream stream, String real, ProcessDisk disk)
             throws FileNotFoundException {
-        disk.beforeEmptying(real);
+        disk.beforeTruncation(real);
         EntryCalls.create(
                 real,
                 () -> {
@@ -261,7 +265,7 @@ public final class FileNames {
                 });
         try {
             try {
-                disk.openedForWriting(stream.fd, null);
+                disk.onOpenedForWriting(stream.fd, null);
                 disk.empty(stream.fd);
             } finally {
                 stream.fd.close0();
@@ -270,13 +274,13 @@ public final class FileNames {
             throw new UncheckedIOException(e);
         }
         stream.open0(real, false);
-        opened(stream.fd, real, null);
+        onOpenedForWriting(stream.fd, real, null);
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static void open0(RandomAccessFile file, String name, int mode)
             throws FileNotFoundException {
-        var folder = folder();
+        var folder = fileSystem();
         if (folder == null || name.isEmpty()) {
             file.open0(name, mode);
             return;
@@ -284,7 +288,7 @@ public final class FileNames {
         var real = folder.real(name);
         boolean isForWriting = (mode & RandomAccessFile.O_RDWR) != 0;
         if (isForWriting) {
-            refuse(folder, real, name);
+            requireWritable(folder, real, name);
         }
         try {
             if (isForWriting) {
@@ -294,13 +298,13 @@ public final class FileNames {
                             file.open0(real, mode);
                             return true;
                         });
-                opened(file.fd, real, syncMode(mode));
+                onOpenedForWriting(file.fd, real, syncMode(mode));
             } else {
                 file.open0(real, mode);
-                ProcessDisk.opened(file.fd, real);
+                ProcessDisk.onOpened(file.fd, real);
             }
         } catch (FileNotFoundException e) {
-            throw seen(e, real, name);
+            throw withVisiblePath(e, real, name);
         }
     }
 
@@ -313,28 +317,28 @@ public final class FileNames {
     }
 
     /// Registers a file opened for writing. A process may have files, such as jars, but no disk.
-    private static void opened(FileDescriptor file, String real, SyncMode mode) {
-        ProcessDisk.opened(file, real);
+    private static void onOpenedForWriting(FileDescriptor file, String real, SyncMode mode) {
+        ProcessDisk.onOpened(file, real);
         var disk = ProcessDisk.here();
         if (disk != null) {
-            disk.openedForWriting(file, mode);
+            disk.onOpenedForWriting(file, mode);
         }
     }
 
     @InPlaceOf(value = java.nio.file.FileSystem.class, in = InPlaceOf.PROGRAMS)
     public static WatchService newWatchService(java.nio.file.FileSystem system) throws IOException {
-        return folder() == null ? system.newWatchService() : FolderWatch.of(system);
+        return fileSystem() == null ? system.newWatchService() : FolderWatch.of(system);
     }
 
-    private static void refuse(HostFileSystem folder, String real, String name)
+    private static void requireWritable(HostFileSystem folder, String real, String name)
             throws FileNotFoundException {
         if (!folder.isWritable(real)) {
-            throw new FileNotFoundException(name + " (" + Errno.text(Errno.EACCES) + ")");
+            throw new FileNotFoundException(name + " (" + Errno.message(Errno.EACCES) + ")");
         }
     }
 
     /// Replaces the real path in an exception with the path that the program used.
-    private static FileNotFoundException seen(
+    private static FileNotFoundException withVisiblePath(
             FileNotFoundException real, String file, String name) {
         return new FileNotFoundException(real.getMessage().replace(file, name));
     }

@@ -69,7 +69,7 @@ public final class FileWrites {
         }
         int result;
         try {
-            result = disk.force(file, SyncMode.FULL);
+            result = disk.fsync(file, SyncMode.FULL);
         } catch (IOException e) {
             result = -1;
         }

@@ -9,22 +9,22 @@ import sun.nio.ch.ProcessDisk;
 /// reads of other files go through the host's simulated disk and devices.
 public final class StandardInput {
 
-    private static final String NAME = "/dev/stdin";
+    private static final String STDIN_PATH = "/dev/stdin";
 
     private StandardInput() {}
 
-    static boolean isOne(String name) {
-        return name.equals(NAME);
+    static boolean isStdinPath(String name) {
+        return name.equals(STDIN_PATH);
     }
 
-    private static boolean isMeant(FileInputStream stream) {
-        return (stream.fd == FileDescriptor.in || NAME.equals(stream.path))
+    private static boolean isSimulatedStdin(FileInputStream stream) {
+        return (stream.fd == FileDescriptor.in || STDIN_PATH.equals(stream.path))
                 && ProgramThreads.isHere();
     }
 
     @InPlaceOf(FileInputStream.class)
     public static int read0(FileInputStream stream) throws IOException {
-        if (isMeant(stream)) {
+        if (isSimulatedStdin(stream)) {
             return -1;
         }
         ProcessDisk.beforeReading(stream.fd);
@@ -34,7 +34,7 @@ public final class StandardInput {
     @InPlaceOf(FileInputStream.class)
     public static int readBytes(FileInputStream stream, byte[] to, int from, int length)
             throws IOException {
-        if (isMeant(stream)) {
+        if (isSimulatedStdin(stream)) {
             return -1;
         }
         ProcessDisk.beforeReading(stream.fd);
@@ -43,6 +43,6 @@ public final class StandardInput {
 
     @InPlaceOf(FileInputStream.class)
     public static int available0(FileInputStream stream) throws IOException {
-        return isMeant(stream) ? 0 : stream.available0();
+        return isSimulatedStdin(stream) ? 0 : stream.available0();
     }
 }

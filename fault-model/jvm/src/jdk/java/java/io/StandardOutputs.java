@@ -14,22 +14,24 @@ import java.util.Arrays;
 /// through the host's simulated disk.
 public final class StandardOutputs {
 
-    private static final String OUT = "/dev/stdout";
-    private static final String ERR = "/dev/stderr";
+    private static final String STDOUT_PATH = "/dev/stdout";
+    private static final String STDERR_PATH = "/dev/stderr";
 
     private StandardOutputs() {}
 
     /// Whether a path names standard output, standard error or the Antithesis SDK's device.
-    static boolean isOne(String name) {
-        return name.equals(OUT) || name.equals(ERR) || name.equals(Platform.SDK_DEVICE);
+    static boolean isOutputPath(String name) {
+        return name.equals(STDOUT_PATH)
+                || name.equals(STDERR_PATH)
+                || name.equals(Platform.SDK_DEVICE);
     }
 
     /// Returns the calling program if the stream is one of its standard outputs, otherwise null.
-    private static SimulatedJvm writer(FileOutputStream stream) {
+    private static SimulatedJvm writingProcess(FileOutputStream stream) {
         boolean isOne =
                 stream.path == null
                         ? stream.fd == FileDescriptor.out || stream.fd == FileDescriptor.err
-                        : isOne(stream.path);
+                        : isOutputPath(stream.path);
         return isOne || Devices.isOutput(stream.fd) ? ProgramThreads.jvm() : null;
     }
 
@@ -37,7 +39,7 @@ public final class StandardOutputs {
         if (Devices.isOutput(stream.fd)) {
             Devices.print(stream.fd, text, 0, text.length);
         } else if (!Platform.SDK_DEVICE.equals(stream.path)) {
-            writer.print(text, ERR.equals(stream.path));
+            writer.print(text, STDERR_PATH.equals(stream.path));
         }
     }
 
@@ -45,13 +47,13 @@ public final class StandardOutputs {
     private static void copyToSdk(FileOutputStream stream, byte[] bytes, int from, int length) {
         var jvm = stream.path == null ? null : ProgramThreads.jvm();
         if (jvm != null && jvm.isSdkOutput(stream.path)) {
-            jvm.sdkOutput(Arrays.copyOfRange(bytes, from, from + length));
+            jvm.writeSdkOutput(Arrays.copyOfRange(bytes, from, from + length));
         }
     }
 
     @InPlaceOf(FileOutputStream.class)
     public static void write(FileOutputStream stream, int one, boolean append) throws IOException {
-        var writer = writer(stream);
+        var writer = writingProcess(stream);
         if (writer == null) {
             ProcessDisk.write(
                     stream.fd,
@@ -70,7 +72,7 @@ public final class StandardOutputs {
     public static void writeBytes(
             FileOutputStream stream, byte[] bytes, int from, int length, boolean append)
             throws IOException {
-        var writer = writer(stream);
+        var writer = writingProcess(stream);
         if (writer == null) {
             ProcessDisk.writeFully(
                     stream.fd,

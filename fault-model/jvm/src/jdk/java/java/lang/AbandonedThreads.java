@@ -46,7 +46,7 @@ public final class AbandonedThreads {
     @InPlaceOf(value = VirtualThread.class, in = "java.lang.Object")
     public static boolean getAndClearInterrupt(VirtualThread thread) {
         boolean wasInterrupted = thread.getAndClearInterrupt();
-        while (thread.scheduler instanceof SimulatedJvm jvm && jvm.isOver()) {
+        while (thread.scheduler instanceof SimulatedJvm jvm && jvm.hasTerminated()) {
             LockSupport.park();
         }
         return wasInterrupted;

@@ -16,8 +16,8 @@ import java.util.List;
 public final class BeanListeners {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
-    private static final String LISTENER = "listener";
-    private static final List<String> FIELDS = List.of(LISTENER, "filter", "handback");
+    private static final String LISTENER_FIELD = "listener";
+    private static final List<String> FIELDS = List.of(LISTENER_FIELD, "filter", "handback");
     private static final List<Registration> ALL = new ArrayList<>();
 
     /// @param entry a `NotificationEmitterSupport.ListenerInfo`
@@ -32,7 +32,7 @@ public final class BeanListeners {
             forPrograms = true)
     public static boolean add(List<Object> entries, Object entry) {
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (UNSAFE.getReference(entries.get(i), offset(entry, LISTENER)) == null) {
+            if (UNSAFE.getReference(entries.get(i), offset(entry, LISTENER_FIELD)) == null) {
                 entries.remove(i);
             }
         }
@@ -43,7 +43,7 @@ public final class BeanListeners {
     /// Empties the entries of dead processes. The beans send no notifications in a worker.
     public static void release() {
         for (int i = ALL.size() - 1; i >= 0; i--) {
-            if (ALL.get(i).process().isOver()) {
+            if (ALL.get(i).process().hasTerminated()) {
                 var entry = ALL.remove(i).entry();
                 for (var field : FIELDS) {
                     UNSAFE.putReference(entry, offset(entry, field), null);

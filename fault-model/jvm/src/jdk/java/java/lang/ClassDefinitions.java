@@ -15,7 +15,7 @@ import java.util.Arrays;
 public final class ClassDefinitions {
 
     /// The source that the JDK gives for the class of a `Proxy`.
-    static final String PROXY = "__dynamic_proxy__";
+    static final String PROXY_SOURCE = "__dynamic_proxy__";
 
     /// `MethodHandleNatives.Constants.HIDDEN_CLASS`.
     private static final int HIDDEN_CLASS = 2;
@@ -33,8 +33,8 @@ public final class ClassDefinitions {
             ProtectionDomain domain,
             String source) {
         ProgramModules.prepare(loader);
-        var changes = changesFor(loader);
-        if (changes == null || PROXY.equals(source) || !isRange(bytes, from, length)) {
+        var changes = instrumenterFor(loader);
+        if (changes == null || PROXY_SOURCE.equals(source) || !isValidRange(bytes, from, length)) {
             return GuardedDefinitions.define(loader, name, bytes, from, length, domain, source);
         }
         var code = Arrays.copyOfRange(bytes, from, from + length);
@@ -42,7 +42,7 @@ public final class ClassDefinitions {
         if (agents != null) {
             code = ProgramAgents.transformed(loader, name, domain, code);
             var type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
-            agents.defined(type);
+            agents.onClassDefined(type);
             return type;
         }
         if (!(loader instanceof InstrumentingLoader own && own.isRewritten(bytes))) {
@@ -62,7 +62,7 @@ public final class ClassDefinitions {
             int length,
             ProtectionDomain domain,
             String source) {
-        if (changesFor(loader) == null) {
+        if (instrumenterFor(loader) == null) {
             return ClassLoader.defineClass2(loader, name, buffer, from, length, domain, source);
         }
         var bytes = new byte[length];
@@ -85,7 +85,7 @@ public final class ClassDefinitions {
             boolean initialise,
             int flags,
             Object data) {
-        var changes = (flags & HIDDEN_CLASS) == 0 ? changesFor(loader) : null;
+        var changes = (flags & HIDDEN_CLASS) == 0 ? instrumenterFor(loader) : null;
         if (changes == null) {
             return GuardedDefinitions.define(
                     loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
@@ -109,7 +109,7 @@ public final class ClassDefinitions {
                         flags,
                         data);
         if (agents != null) {
-            agents.defined(type);
+            agents.onClassDefined(type);
         }
         return type;
     }
@@ -136,18 +136,18 @@ public final class ClassDefinitions {
     }
 
     private static byte[] rewritten(Lookup lookup, byte[] bytes) {
-        var changes = changesFor(lookup.lookupClass().getClassLoader());
+        var changes = instrumenterFor(lookup.lookupClass().getClassLoader());
         return changes == null || bytes == null ? bytes : changes.apply(bytes.clone());
     }
 
     /// Returns null outside a program, or if all processes share the loader.
-    private static InstrumentingLoader changesFor(ClassLoader loader) {
-        var jvm = ProgramAgents.isOfJvm(loader) ? null : ProgramThreads.jvm();
+    private static InstrumentingLoader instrumenterFor(ClassLoader loader) {
+        var jvm = ProgramAgents.isSharedLoader(loader) ? null : ProgramThreads.jvm();
         return jvm != null && jvm.loader() instanceof InstrumentingLoader changes ? changes : null;
     }
 
     /// The JVM reports invalid arguments.
-    private static boolean isRange(byte[] bytes, int from, int length) {
+    private static boolean isValidRange(byte[] bytes, int from, int length) {
         return bytes != null && from >= 0 && length >= 0 && length <= bytes.length - from;
     }
 }

@@ -20,13 +20,13 @@ public final class ClassGuards {
 
     /// Bits of `Class.faultlineState`, which is 0 for an ordinary class. The first says that the
     /// running process has not finished initialising the class.
-    static final int PENDING = 1;
+    static final int INIT_PENDING = 1;
 
     /// An initialiser of a supertype may be pending, so an inherited member must be resolved.
-    static final int INHERITS = 2;
+    static final int SUPERTYPE_INIT_PENDING = 2;
 
     /// The process has not yet created a lambda of this class.
-    static final int UNLINKED = 4;
+    static final int LAMBDA_UNLINKED = 4;
 
     /// Whether this JVM has ever defined a guarded class.
     static boolean areInUse;
@@ -37,7 +37,7 @@ public final class ClassGuards {
     @Hidden
     @ForceInline
     public static void use(Class<?> type) {
-        if ((type.faultlineState & PENDING) != 0) {
+        if ((type.faultlineState & INIT_PENDING) != 0) {
             GuardedClass.initialise(type);
         }
     }
@@ -48,7 +48,7 @@ public final class ClassGuards {
     @Hidden
     @ForceInline
     public static void use(Class<?> type, String member) {
-        if ((type.faultlineState & (PENDING | INHERITS)) != 0) {
+        if ((type.faultlineState & (INIT_PENDING | SUPERTYPE_INIT_PENDING)) != 0) {
             GuardedClass.initialiseDeclarer(type, member);
         }
     }
@@ -57,7 +57,7 @@ public final class ClassGuards {
     @Hidden
     @ForceInline
     public static void lambda(Object lambda) {
-        if ((lambda.getClass().faultlineState & UNLINKED) != 0) {
+        if ((lambda.getClass().faultlineState & LAMBDA_UNLINKED) != 0) {
             GuardedClass.link(lambda.getClass(), null);
         }
     }
@@ -66,7 +66,7 @@ public final class ClassGuards {
     @Hidden
     @ForceInline
     public static void constantLambda(Object lambda) {
-        if ((lambda.getClass().faultlineState & UNLINKED) != 0) {
+        if ((lambda.getClass().faultlineState & LAMBDA_UNLINKED) != 0) {
             GuardedClass.link(lambda.getClass(), lambda);
         }
     }
@@ -87,7 +87,7 @@ public final class ClassGuards {
 
     /// Whether a class is guarded, and the process has not finished initialising it.
     public static boolean isPending(Class<?> type) {
-        return type != null && (type.faultlineState & PENDING) != 0;
+        return type != null && (type.faultlineState & INIT_PENDING) != 0;
     }
 
     /// Whether a static field is final in the original class file, but not in the guarded one.
@@ -124,7 +124,7 @@ public final class ClassGuards {
 
     @Hidden
     private static void initialiseToAllocate(Class<?> type) {
-        if ((type.faultlineState & UNLINKED) != 0) {
+        if ((type.faultlineState & LAMBDA_UNLINKED) != 0) {
             NativeFrames.unknown(type);
         } else if (!Modifier.isAbstract(type.getModifiers())) {
             NativeFrames.allocateInstance(type);
@@ -136,11 +136,11 @@ public final class ClassGuards {
     public static Class<?> forName0(
             String name, boolean initialise, ClassLoader loader, Class<?> caller)
             throws ClassNotFoundException {
-        if (ProgramAgents.isOfJvm(loader)) {
+        if (ProgramAgents.isSharedLoader(loader)) {
             return Class.forName0(name, initialise, loader, caller);
         }
         if (areInUse) {
-            ProxyNames.expectNoneIn(name);
+            ProxyNames.checkNoRenamedProxy(name);
         }
         var type = Class.forName0(name, false, loader, caller);
         if (initialise) {

@@ -15,7 +15,7 @@ public final class ClassInitialisers {
 
     /// The threads that wait inside an initialiser. Only while there is one can another thread find
     /// an initialiser running.
-    private static int suspended;
+    private static int suspendedThreadCount;
 
     private ClassInitialisers() {}
 
@@ -42,19 +42,19 @@ public final class ClassInitialisers {
 
     /// Counts a thread that starts (1) or stops (-1) waiting while it is pinned.
     public static void countSuspended(int change) {
-        suspended += change;
+        suspendedThreadCount += change;
     }
 
     /// Forgets the threads of processes that were killed while they waited.
     public static void reset() {
-        suspended = 0;
+        suspendedThreadCount = 0;
     }
 
     /// Precedes everything that initialises a class.
     @Hidden
     @ForceInline
     public static void await(Class<?> type) {
-        if (suspended != 0) {
+        if (suspendedThreadCount != 0) {
             awaitRunning(type);
         }
     }
@@ -62,32 +62,32 @@ public final class ClassInitialisers {
     @Hidden
     @DontInline
     private static void awaitRunning(Class<?> type) {
-        while (ProgramThreads.isHere() && runningFor(type) instanceof OwnedLatch gate) {
+        while (ProgramThreads.isHere() && runningInitialiser(type) instanceof OwnedLatch gate) {
             gate.await(null);
         }
     }
 
     /// Returns the initialiser on another thread that a use of the class must wait for, or null.
-    private static OwnedLatch runningFor(Class<?> type) {
+    private static OwnedLatch runningInitialiser(Class<?> type) {
         if (type.faultlineInitialiser instanceof OwnedLatch gate) {
             return gate.owner() == Thread.currentThread() ? null : gate;
         }
-        if (ProgramAgents.isOfJvm(type.getClassLoader())
+        if (ProgramAgents.isSharedLoader(type.getClassLoader())
                 || type.isInterface()
                 || !Unsafe.getUnsafe().shouldBeInitialized(type)) {
             return null;
         }
         var parent = type.getSuperclass();
-        var gate = parent == null ? null : runningFor(parent);
-        return gate == null ? runningForInterfaces(type) : gate;
+        var gate = parent == null ? null : runningInitialiser(parent);
+        return gate == null ? runningInterfaceInitialiser(type) : gate;
     }
 
     /// A class initialises those of its interfaces that have instance methods with code.
-    private static OwnedLatch runningForInterfaces(Class<?> type) {
+    private static OwnedLatch runningInterfaceInitialiser(Class<?> type) {
         for (var implemented : type.getInterfaces0()) {
-            var gate = runningFor(implemented);
+            var gate = runningInitialiser(implemented);
             if (gate == null || !hasInstanceCode(implemented)) {
-                gate = runningForInterfaces(implemented);
+                gate = runningInterfaceInitialiser(implemented);
             }
             if (gate != null) {
                 return gate;

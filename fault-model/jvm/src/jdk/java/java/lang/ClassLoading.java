@@ -57,7 +57,7 @@ public final class ClassLoading {
             var known = loader.parallelLockMap.putIfAbsent(name, created);
             lock = known == null ? created : known;
         }
-        if (!ProgramAgents.isOfJvm(loader)) {
+        if (!ProgramAgents.isSharedLoader(loader)) {
             PinnedMonitors.awaitFree(lock);
         }
         return lock;

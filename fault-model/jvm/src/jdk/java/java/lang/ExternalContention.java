@@ -18,7 +18,7 @@ final class ExternalContention {
 
     /// Bounds the wait to about a second, since the owner may itself be waiting for the program.
     /// Counting polls leaves out the pauses of the garbage collector.
-    private static final int POLLS = 7_000;
+    private static final int MAX_POLLS = 7_000;
 
     private ExternalContention() {}
 
@@ -28,7 +28,7 @@ final class ExternalContention {
     /// @return whether the thread is on the JVM's list of threads to unblock
     static boolean awaitRelease(VirtualThread thread, SimulatedJvm jvm) {
         if (!thread.onWaitingList && isExternal(Monitors.of(thread), jvm)) {
-            for (int i = 0; i < POLLS && !thread.onWaitingList; i++) {
+            for (int i = 0; i < MAX_POLLS && !thread.onWaitingList; i++) {
                 LockSupport.parkNanos(POLL_NANOS);
             }
         }
@@ -36,13 +36,13 @@ final class ExternalContention {
     }
 
     private static boolean isExternal(Monitors blocked, SimulatedJvm jvm) {
-        var monitor = blocked.wanted();
+        var monitor = blocked.awaitedMonitor();
         // Programs reach the monitors of other threads only through the JDK's code.
         if (monitor == null || !blocked.isInNamedModule()) {
             return false;
         }
         long owner = MonitorOwners.owner(monitor);
-        if (owner != MonitorOwners.ANONYMOUS) {
+        if (owner != MonitorOwners.ANONYMOUS_OWNER) {
             return !SimulatedJvm.isProgramThreadId(owner);
         }
         for (var other : jvm.waitGraph().threads()) {

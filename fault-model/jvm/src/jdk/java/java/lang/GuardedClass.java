@@ -1,8 +1,8 @@
 package java.lang;
 
-import static java.lang.ClassGuards.INHERITS;
-import static java.lang.ClassGuards.PENDING;
-import static java.lang.ClassGuards.UNLINKED;
+import static java.lang.ClassGuards.INIT_PENDING;
+import static java.lang.ClassGuards.LAMBDA_UNLINKED;
+import static java.lang.ClassGuards.SUPERTYPE_INIT_PENDING;
 
 import io.faultline.jdk.ClassReuse.GuardedFile;
 import io.faultline.jdk.HashCodes;
@@ -32,8 +32,9 @@ import java.util.stream.Stream;
 final class GuardedClass {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
-    private static final long MODIFIERS = UNSAFE.objectFieldOffset(Field.class, "modifiers");
-    private static final long TRUSTED = UNSAFE.objectFieldOffset(Field.class, "trustedFinal");
+    private static final long MODIFIERS_OFFSET = UNSAFE.objectFieldOffset(Field.class, "modifiers");
+    private static final long TRUSTED_FINAL_OFFSET =
+            UNSAFE.objectFieldOffset(Field.class, "trustedFinal");
     private static final StackWalker WALKER =
             StackWalker.getInstance(
                     Set.of(
@@ -41,7 +42,7 @@ final class GuardedClass {
                             StackWalker.Option.RETAIN_CLASS_REFERENCE));
 
     /// The class that the JVM is initialising at the request of [#prepare], or null.
-    private static GuardedClass preparing;
+    private static GuardedClass classBeingPrepared;
 
     final Class<?> type;
     final GuardedFile file;
@@ -57,7 +58,7 @@ final class GuardedClass {
     boolean isDormant;
 
     /// The only instance of a lambda that captures nothing.
-    Object constant;
+    Object lambdaInstance;
 
     private final StaticValues statics;
 
@@ -67,12 +68,12 @@ final class GuardedClass {
     /// All supertypes that have an initialiser.
     private final List<GuardedClass> ancestors = new ArrayList<>();
 
-    private final Map<String, Class<?>> declarers = new HashMap<>();
+    private final Map<String, Class<?>> declaringClasses = new HashMap<>();
     private Object initialiser;
     private boolean isPrepared;
     private boolean isDue;
     private boolean hasFailed;
-    private Thread initialising;
+    private Thread initialisingThread;
 
     /// Takes charge of a class that the JVM has just defined.
     GuardedClass(Class<?> type, GuardedFile file, ReusedLoader loader, boolean isGenerated) {
@@ -118,7 +119,7 @@ final class GuardedClass {
     }
 
     private int initialState() {
-        return PENDING | INHERITS | (type.isHidden() ? UNLINKED : 0);
+        return INIT_PENDING | SUPERTYPE_INIT_PENDING | (type.isHidden() ? LAMBDA_UNLINKED : 0);
     }
 
     /// Returns null for an ordinary class, and for null.
@@ -135,7 +136,8 @@ final class GuardedClass {
     @DontInline
     static void initialiseDeclarer(Class<?> type, String member) {
         var named = of(type);
-        var declarer = named.file.members().contains(member) ? type : named.inherited(member);
+        var declarer =
+                named.file.members().contains(member) ? type : named.declaringClassOf(member);
         if (ClassGuards.isPending(declarer)) {
             initialise(declarer);
         }
@@ -144,14 +146,14 @@ final class GuardedClass {
                 return;
             }
         }
-        type.faultlineState &= ~INHERITS;
+        type.faultlineState &= ~SUPERTYPE_INIT_PENDING;
     }
 
-    private Class<?> inherited(String member) {
-        var declarer = declarers.get(member);
+    private Class<?> declaringClassOf(String member) {
+        var declarer = declaringClasses.get(member);
         if (declarer == null) {
             declarer = resolve(type, member, member.indexOf('(') < 0);
-            declarers.put(member, declarer);
+            declaringClasses.put(member, declarer);
         }
         return declarer;
     }
@@ -184,8 +186,8 @@ final class GuardedClass {
     static void link(Class<?> type, Object constant) {
         NativeFrames.unknown(type);
         type.getName();
-        of(type).constant = constant;
-        type.faultlineState &= ~UNLINKED;
+        of(type).lambdaInstance = constant;
+        type.faultlineState &= ~LAMBDA_UNLINKED;
     }
 
     @Hidden
@@ -193,22 +195,22 @@ final class GuardedClass {
     static void initialise(Class<?> type) {
         var guarded = of(type);
         if (ClassGuards.isPending(type)
-                && guarded.initialising != Thread.currentThread()
-                && guarded != preparing) {
+                && guarded.initialisingThread != Thread.currentThread()
+                && guarded != classBeingPrepared) {
             guarded.initialise();
         }
     }
 
     @Hidden
     private void initialise() {
-        if (initialising != null || hasFailed || isDormant) {
-            throw loader.diverged(type.getName());
+        if (initialisingThread != null || hasFailed || isDormant) {
+            throw loader.reportDivergence(type.getName());
         }
-        if (preparing != null) {
+        if (classBeingPrepared != null) {
             loader.reuse.retire(); // Flight Recorder needs it to register an event, but only once.
         }
         prepare();
-        initialising = Thread.currentThread();
+        initialisingThread = Thread.currentThread();
         hasFailed = true;
         Continuation.pin(); // As the JVM's own frames would.
         try {
@@ -219,10 +221,10 @@ final class GuardedClass {
                 runInitialiser();
             }
             hasFailed = false;
-            type.faultlineState &= ~PENDING;
+            type.faultlineState &= ~INIT_PENDING;
         } finally {
             Continuation.unpin();
-            initialising = null;
+            initialisingThread = null;
         }
     }
 
@@ -247,12 +249,12 @@ final class GuardedClass {
             for (int i = 0; i < prerequisites.size(); i++) {
                 prerequisites.get(i).prepare();
             }
-            var outer = preparing;
-            preparing = this;
+            var outer = classBeingPrepared;
+            classBeingPrepared = this;
             try {
                 GuardedUnsafe.initialiseInJvm(type);
             } finally {
-                preparing = outer;
+                classBeingPrepared = outer;
             }
             isPrepared = true;
         }
@@ -265,14 +267,14 @@ final class GuardedClass {
             isDue = false;
             return true;
         }
-        initialiser = GuardedMembers.staticMethod(type, WALKER.walk(this::ownMethod));
-        if (preparing != this) {
+        initialiser = GuardedMembers.staticMethod(type, WALKER.walk(this::callingMethod));
+        if (classBeingPrepared != this) {
             loader.reuse.invalidateRun(); // The JVM needs the class where there is no guard.
         }
         return false;
     }
 
-    private Object ownMethod(Stream<StackWalker.StackFrame> frames) {
+    private Object callingMethod(Stream<StackWalker.StackFrame> frames) {
         var own = frames.filter(frame -> frame.getDeclaringClass() == type).findFirst();
         return ((ClassFrameInfo) own.orElseThrow()).classOrMemberName;
     }
@@ -289,8 +291,8 @@ final class GuardedClass {
     void restoreModifiers(Field... fields) {
         for (var field : fields) {
             if (Modifier.isStatic(field.getModifiers()) && wasFinal(field.getName())) {
-                UNSAFE.putInt(field, MODIFIERS, field.getModifiers() | Modifier.FINAL);
-                UNSAFE.putBoolean(field, TRUSTED, true);
+                UNSAFE.putInt(field, MODIFIERS_OFFSET, field.getModifiers() | Modifier.FINAL);
+                UNSAFE.putBoolean(field, TRUSTED_FINAL_OFFSET, true);
             }
         }
     }
@@ -314,6 +316,6 @@ final class GuardedClass {
         if (type.isHidden()) {
             type.name = null;
         }
-        return HashCodes.remove(constant) && HashCodes.remove(type.protectionDomain);
+        return HashCodes.remove(lambdaInstance) && HashCodes.remove(type.protectionDomain);
     }
 }

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 public final class GuardedDefinitions {
 
     /// `MethodHandleNatives.Constants.HIDDEN_CLASS` and `STRONG_LOADER_LINK`.
-    private static final int HIDDEN = 2;
+    private static final int HIDDEN_CLASS = 2;
 
-    private static final int STRONG = 4;
+    private static final int STRONG_LOADER_LINK = 4;
 
     private GuardedDefinitions() {}
 
@@ -37,10 +37,10 @@ public final class GuardedDefinitions {
         if (file == null) {
             return ClassLoader.defineClass1(loader, name, bytes, from, length, domain, source);
         }
-        if (!ClassDefinitions.PROXY.equals(source)) {
-            reused.proxyNames.expectNoneIn(file.bytes());
+        if (!ClassDefinitions.PROXY_SOURCE.equals(source)) {
+            reused.proxyNames.checkNoRenamedProxy(file.bytes());
         }
-        var type = reused.redefined(loader, file);
+        var type = reused.previouslyGeneratedClass(loader, file);
         if (type == null) {
             var code = file.bytes();
             type = ClassLoader.defineClass1(loader, name, code, 0, code.length, domain, source);
@@ -68,17 +68,18 @@ public final class GuardedDefinitions {
             return ClassLoader.defineClass0(
                     loader, lookup, name, bytes, from, length, domain, initialise, flags, data);
         }
-        reused.proxyNames.expectNoneIn(file.bytes());
-        var type = (flags & HIDDEN) == 0 ? reused.redefined(loader, file) : null;
+        reused.proxyNames.checkNoRenamedProxy(file.bytes());
+        var type =
+                (flags & HIDDEN_CLASS) == 0 ? reused.previouslyGeneratedClass(loader, file) : null;
         if (type == null) {
             var code = file.bytes();
             type =
                     ClassLoader.defineClass0(
                             loader, lookup, name, code, 0, code.length, domain, false, flags, data);
-            if ((flags & HIDDEN) == 0) {
+            if ((flags & HIDDEN_CLASS) == 0) {
                 reused.addNamed(type, file, bytes);
             } else {
-                reused.addHidden(type, file, (flags & STRONG) != 0);
+                reused.addHidden(type, file, (flags & STRONG_LOADER_LINK) != 0);
             }
         }
         if (initialise) {
@@ -93,7 +94,7 @@ public final class GuardedDefinitions {
     @InPlaceOf(ClassLoader.class)
     public static Class<?> findLoadedClass0(ClassLoader loader, String name) {
         if (ClassGuards.areInUse) {
-            ProxyNames.expectNoneIn(name);
+            ProxyNames.checkNoRenamedProxy(name);
         }
         var type = loader.findLoadedClass0(name);
         if (!ClassGuards.isPending(type)) {
@@ -103,7 +104,7 @@ public final class GuardedDefinitions {
             return null;
         }
         if (!GuardedClass.of(type).isGenerated && !isLoading(loader, name)) {
-            expectFirstUse(loader);
+            invalidateRunIfReused(loader);
         }
         return type;
     }
@@ -122,7 +123,7 @@ public final class GuardedDefinitions {
         if (found != null
                 && loader.faultlineReuse instanceof ReusedLoader reused
                 && !reused.hasUsedPackage(name)) {
-            expectFirstUse(loader);
+            invalidateRunIfReused(loader);
         }
         return found;
     }
@@ -130,11 +131,11 @@ public final class GuardedDefinitions {
     @Hidden
     @InPlaceOf(ClassLoader.class)
     public static Stream<Package> packages(ClassLoader loader) {
-        expectFirstUse(loader);
+        invalidateRunIfReused(loader);
         return loader.packages();
     }
 
-    private static void expectFirstUse(ClassLoader loader) {
+    private static void invalidateRunIfReused(ClassLoader loader) {
         if (loader.faultlineReuse instanceof ReusedLoader reused && !reused.isFirstUse()) {
             reused.reuse.invalidateRun();
         }

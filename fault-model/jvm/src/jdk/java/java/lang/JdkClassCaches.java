@@ -18,7 +18,7 @@ final class JdkClassCaches {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
     /// A class, a static field, and the instance fields that lead to a map.
-    private static final List<String> MAPS =
+    private static final List<String> CACHE_MAP_PATHS =
             List.of(
                     "com.sun.beans.TypeResolver CACHE map",
                     "com.sun.jmx.mbeanserver.DefaultMXBeanMappingFactory mappings",
@@ -37,7 +37,7 @@ final class JdkClassCaches {
                     "sun.rmi.server.Util withoutStubs");
 
     /// Caches of `java.beans` that can only be cleared as a whole.
-    private static final List<String> FINDERS =
+    private static final List<String> BEAN_FINDER_CACHES =
             List.of(
                     "com.sun.beans.finder.ConstructorFinder CACHE",
                     "com.sun.beans.finder.MethodFinder CACHE");
@@ -46,18 +46,18 @@ final class JdkClassCaches {
 
     /// Removes the entries for the classes of a loader.
     static void evict(ClassLoader loader) {
-        for (var path : MAPS) {
-            if (read(path) instanceof Map<?, ?> map) {
-                map.keySet().removeIf(key -> mentions(key, loader));
+        for (var path : CACHE_MAP_PATHS) {
+            if (readFieldPath(path) instanceof Map<?, ?> map) {
+                map.keySet().removeIf(key -> refersToLoader(key, loader));
             }
         }
-        for (var path : FINDERS) {
-            var cache = read(path);
+        for (var path : BEAN_FINDER_CACHES) {
+            var cache = readFieldPath(path);
             if (cache != null) {
                 JdkReflection.callOn(cache, cache.getClass().getSuperclass(), "clear");
             }
         }
-        var beans = initialised("com.sun.beans.introspect.ClassInfo");
+        var beans = findInitialisedClass("com.sun.beans.introspect.ClassInfo");
         if (beans != null) {
             for (var type : new ArrayList<>(loader.classes)) {
                 JdkReflection.call(beans, "remove", type);
@@ -65,27 +65,27 @@ final class JdkClassCaches {
         }
     }
 
-    private static boolean mentions(Object key, ClassLoader loader) {
+    private static boolean refersToLoader(Object key, ClassLoader loader) {
         return switch (key) {
             case Class<?> type -> type.getClassLoader() == loader;
-            case GenericArrayType array -> mentions(array.getGenericComponentType(), loader);
+            case GenericArrayType array -> refersToLoader(array.getGenericComponentType(), loader);
             case ParameterizedType type ->
-                    mentions(type.getRawType(), loader)
+                    refersToLoader(type.getRawType(), loader)
                             || Arrays.stream(type.getActualTypeArguments())
-                                    .anyMatch(argument -> mentions(argument, loader));
+                                    .anyMatch(argument -> refersToLoader(argument, loader));
             case null, default -> false;
         };
     }
 
     /// Returns null if no program has used the class.
-    private static Class<?> initialised(String name) {
+    private static Class<?> findInitialisedClass(String name) {
         var type = ClassLoader.findBootstrapClassOrNull(name);
         return type == null || UNSAFE.shouldBeInitialized(type) ? null : type;
     }
 
-    private static Object read(String path) {
+    private static Object readFieldPath(String path) {
         var names = path.split(" ");
-        var type = initialised(names[0]);
+        var type = findInitialisedClass(names[0]);
         if (type == null) {
             return null;
         }

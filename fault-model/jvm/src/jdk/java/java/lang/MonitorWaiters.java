@@ -16,15 +16,15 @@ public final class MonitorWaiters {
     private final List<VirtualThread> threads = new ArrayList<>();
 
     /// The threads taken from the JVM's list during this step, in its order: newest first.
-    private final List<VirtualThread> freed = new ArrayList<>();
+    private final List<VirtualThread> unblockedThreads = new ArrayList<>();
 
     /// The thread whose step was cut short by [ExternalContention]; null if there is none.
     private VirtualThread contender;
 
     /// Whether a thread that has just unmounted only had to wait for a thread outside the
-    /// simulation. If so, that wait is over, and [#handOver] continues its step.
+    /// simulation. If so, that wait is over, and [#unblockWaiters] continues its step.
     boolean continuesStep(VirtualThread thread, SimulatedJvm jvm) {
-        if (thread.state != VirtualThread.BLOCKING || jvm.isOver()) {
+        if (thread.state != VirtualThread.BLOCKING || jvm.hasTerminated()) {
             return false;
         }
         thread.state = VirtualThread.BLOCKED; // Only then does the JVM report the monitor.
@@ -33,38 +33,38 @@ public final class MonitorWaiters {
             return false;
         }
         while (thread.onWaitingList) { // The JVM sets the flag before it adds the thread.
-            takeFreed();
+            drainUnblockedThreads();
         }
-        freed.removeIf(other -> other == thread);
+        unblockedThreads.removeIf(other -> other == thread);
         contender = thread;
         return true;
     }
 
-    void paused(VirtualThread thread) {
-        if (waits(thread)) {
+    void onPaused(VirtualThread thread) {
+        if (isWaitingForMonitor(thread)) {
             threads.add(thread);
         }
     }
 
-    private static boolean waits(VirtualThread thread) {
+    private static boolean isWaitingForMonitor(VirtualThread thread) {
         int state = thread.state;
         return state == VirtualThread.BLOCKED
                 || state == VirtualThread.WAIT
                 || state == VirtualThread.TIMED_WAIT;
     }
 
-    /// Whether [#handOver] will make a thread runnable.
-    public boolean isAnyFree() {
+    /// Whether [#unblockWaiters] will make a thread runnable.
+    public boolean hasUnblockableThread() {
         for (var thread : threads) {
             if (thread.onWaitingList) {
                 return true;
             }
         }
-        return !freed.isEmpty();
+        return !unblockedThreads.isEmpty();
     }
 
     /// Completes the current step, and unblocks the threads whose monitors it has released.
-    public void handOver() {
+    public void unblockWaiters() {
         while (contender != null) {
             var thread = contender;
             contender = null;
@@ -75,26 +75,26 @@ public final class MonitorWaiters {
         for (int i = threads.size(); --i >= 0; ) {
             var thread = threads.get(i);
             isAnyListed |= thread.onWaitingList;
-            if (!waits(thread)) {
+            if (!isWaitingForMonitor(thread)) {
                 threads.set(i, threads.getLast());
                 threads.removeLast();
             }
         }
         if (isAnyListed) {
-            takeFreed();
+            drainUnblockedThreads();
         }
-        while (!freed.isEmpty()) {
-            freed.removeFirst().unblock();
+        while (!unblockedThreads.isEmpty()) {
+            unblockedThreads.removeFirst().unblock();
         }
     }
 
-    private void takeFreed() {
+    private void drainUnblockedThreads() {
         int position = 0;
         for (var thread = VirtualThread.takeVirtualThreadListToUnblock(); thread != null; ) {
             var next = thread.next;
             thread.next = null;
             thread.onWaitingList = false;
-            freed.add(position++, thread);
+            unblockedThreads.add(position++, thread);
             thread = next;
         }
     }

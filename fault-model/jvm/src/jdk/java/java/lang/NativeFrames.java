@@ -52,17 +52,19 @@ public final class NativeFrames {
     public static void computeFormat(StackTraceElement frame) {
         if (frame.declaringClassObject == NativeFrames.class) {
             switch (frame.methodName) {
-                case "forName0" -> show(frame, "java.lang.", "Class");
-                case "defineClass0" -> show(frame, "java.lang.", "ClassLoader");
-                case "hasStaticInitializer" -> show(frame, "java.io.", "ObjectStreamClass");
-                case "unknown" -> ReusedLoader.invalidateRunHere();
-                default -> show(frame, "jdk.internal.misc.", "Unsafe");
+                case "forName0" -> disguiseAsNative(frame, "java.lang.", "Class");
+                case "defineClass0" -> disguiseAsNative(frame, "java.lang.", "ClassLoader");
+                case "hasStaticInitializer" ->
+                        disguiseAsNative(frame, "java.io.", "ObjectStreamClass");
+                case "unknown" -> ReusedLoader.invalidateCurrentRun();
+                default -> disguiseAsNative(frame, "jdk.internal.misc.", "Unsafe");
             }
         }
         frame.computeFormat();
     }
 
-    private static void show(StackTraceElement frame, String prefix, String simpleName) {
+    private static void disguiseAsNative(
+            StackTraceElement frame, String prefix, String simpleName) {
         frame.declaringClass = (prefix + simpleName).intern();
         frame.fileName = (simpleName + ".java").intern();
         frame.lineNumber = NATIVE_LINE;
@@ -74,16 +76,17 @@ public final class NativeFrames {
     @InPlaceOf(Throwable.class)
     public static StackTraceElement[] getOurStackTrace(Throwable thrown) {
         if (ClassGuards.areInUse && thrown.backtrace != null) {
-            ProxyNames.expectNoneIn(thrown);
+            ProxyNames.checkNoRenamedProxy(thrown);
             var cause = thrown instanceof NoClassDefFoundError ? thrown.cause : thrown;
-            if (cause instanceof ClassNotFoundException missing && isRemembered(missing)) {
-                ReusedLoader.invalidateRunHere();
+            if (cause instanceof ClassNotFoundException missing
+                    && isCachedResolutionFailure(missing)) {
+                ReusedLoader.invalidateCurrentRun();
             }
         }
         return thrown.getOurStackTrace();
     }
 
-    private static boolean isRemembered(Throwable missing) {
+    private static boolean isCachedResolutionFailure(Throwable missing) {
         var loader = ReusedLoader.here();
         if (loader == null || loader.isFirstUse() || missing.backtrace == null) {
             return false;

@@ -59,11 +59,11 @@ public final class PinnedMonitors {
         return hasWaited;
     }
 
-    private record Entrant(Object monitor, OwnedLatch passed) implements Runnable {
+    private record Entrant(Object monitor, OwnedLatch enteredLatch) implements Runnable {
         @Override
         public void run() {
             synchronized (monitor) {
-                passed.open();
+                enteredLatch.open();
             }
         }
     }

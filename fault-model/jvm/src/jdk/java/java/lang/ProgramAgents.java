@@ -24,7 +24,7 @@ import java.util.Enumeration;
 /// each method behaves like the JDK's, and stays out of stack traces.
 public final class ProgramAgents implements Agents.Internals {
 
-    private static final int OBJECT_HEADER = 12;
+    private static final int OBJECT_HEADER_BYTES = 12;
     private static final int OBJECT_ALIGNMENT = 8;
 
     /// The agents of the calling process; null if it has none.
@@ -47,7 +47,7 @@ public final class ProgramAgents implements Agents.Internals {
     }
 
     /// Whether all processes share a loader.
-    public static boolean isOfJvm(ClassLoader loader) {
+    public static boolean isSharedLoader(ClassLoader loader) {
         return loader == null || loader instanceof BuiltinClassLoader;
     }
 
@@ -58,7 +58,7 @@ public final class ProgramAgents implements Agents.Internals {
         if (agents == null || loader instanceof Agents.Bootstrap) {
             return loader.loadClass(name, resolve);
         }
-        if (isOfJvm(loader)) {
+        if (isSharedLoader(loader)) {
             var added = agents.bootstrap().find(name);
             return added == null ? loader.loadClass(name, resolve) : added;
         }
@@ -109,7 +109,7 @@ public final class ProgramAgents implements Agents.Internals {
     @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
     public static Class<?> forName(String name, boolean initialize, ClassLoader loader)
             throws ClassNotFoundException {
-        var agents = isOfJvm(loader) ? here() : null;
+        var agents = isSharedLoader(loader) ? here() : null;
         var added = agents == null ? null : agents.bootstrap().find(name);
         return Class.forName(name, initialize, added == null ? loader : added.getClassLoader());
     }
@@ -148,7 +148,7 @@ public final class ProgramAgents implements Agents.Internals {
     public long sizeOf(Object object) {
         var unsafe = Unsafe.getUnsafe();
         var type = object.getClass();
-        long end = OBJECT_HEADER;
+        long end = OBJECT_HEADER_BYTES;
         if (type.isArray()) {
             end =
                     unsafe.arrayBaseOffset(type)

@@ -14,8 +14,8 @@ import java.lang.ref.ProgramWeakReference;
 /// such as [ProgramThread] appear to programs as the JDK classes that they replace.
 public final class ProgramClasses {
 
-    private static final int OWN = 1;
-    private static final int INHERITED = 2;
+    private static final int OVERRIDES_HASH_CODE = 1;
+    private static final int INHERITS_HASH_CODE = 2;
 
     private ProgramClasses() {}
 
@@ -23,9 +23,9 @@ public final class ProgramClasses {
     /// class.
     public static boolean inheritsHashCode(Class<?> type) {
         if (type.faultlineHashCode == 0) {
-            type.faultlineHashCode = hasHashCode(type) ? OWN : INHERITED;
+            type.faultlineHashCode = hasHashCode(type) ? OVERRIDES_HASH_CODE : INHERITS_HASH_CODE;
         }
-        return type.faultlineHashCode == INHERITED;
+        return type.faultlineHashCode == INHERITS_HASH_CODE;
     }
 
     /// Hashes a class by its name, so that the code is the same in every run and JVM.
@@ -56,14 +56,14 @@ public final class ProgramClasses {
 
     @InPlaceOf(value = Object.class, in = InPlaceOf.PROGRAMS)
     public static Class<?> getClass(Object object) {
-        return original(object.getClass());
+        return originalClass(object.getClass());
     }
 
     /// Reflection also lists inherited members along this chain.
     @InPlaceOf(value = Class.class, in = InPlaceOf.PROGRAMS)
     @InPlaceOf(value = Class.class, in = "java.lang.Class")
     public static Class<?> getSuperclass(Class<?> type) {
-        return original(type.getSuperclass());
+        return originalClass(type.getSuperclass());
     }
 
     /// Netty finds virtual threads in this way, and does not recycle objects on them.
@@ -84,7 +84,7 @@ public final class ProgramClasses {
     }
 
     /// Returns the JDK's class for one that replaces it, and any other class unchanged.
-    private static Class<?> original(Class<?> type) {
+    private static Class<?> originalClass(Class<?> type) {
         if (type == ProgramThread.class) {
             return Thread.class;
         }
@@ -98,12 +98,15 @@ public final class ProgramClasses {
     public static String initClassName(Class<?> type) {
         var name = type.initClassName();
         if (ClassGuards.areInUse && type.isArray()) {
-            ProxyNames.namesArray(name);
+            ProxyNames.onArrayNamed(name);
         }
         var jvm = type.isHidden() ? ProgramThreads.jvm() : null;
         if (jvm != null) {
             var common = name.substring(0, name.lastIndexOf('/') + 1);
-            name = common + "0x" + Integer.toHexString(0x1000 + 8 * jvm.nextHidden(common));
+            name =
+                    common
+                            + "0x"
+                            + Integer.toHexString(0x1000 + 8 * jvm.nextHiddenClassNumber(common));
             type.name = name;
         }
         return name;

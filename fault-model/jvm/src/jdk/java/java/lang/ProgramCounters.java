@@ -6,29 +6,29 @@ import io.faultline.jdk.InPlaceOf;
 /// MXBeans. The real counters include other processes and earlier runs.
 public final class ProgramCounters {
 
-    private static final String JVM = "sun.management.VMManagement";
+    private static final String VM_MANAGEMENT_CLASS = "sun.management.VMManagement";
 
     private ProgramCounters() {}
 
     /// The JVM decides when classes are loaded and compiled, so those counters stay at 0.
-    @InPlaceOf(type = JVM, member = "getTotalClassCount", forPrograms = true)
-    @InPlaceOf(type = JVM, member = "getUnloadedClassCount", forPrograms = true)
-    @InPlaceOf(type = JVM, member = "getTotalCompileTime", forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, member = "getTotalClassCount", forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, member = "getUnloadedClassCount", forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, member = "getTotalCompileTime", forPrograms = true)
     public static long zero(Object jvm) {
         return 0;
     }
 
-    @InPlaceOf(type = JVM, forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static int getAvailableProcessors(Object jvm) {
         return ProgramRuntime.availableProcessors(null);
     }
 
-    @InPlaceOf(type = JVM, forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static int getLiveThreadCount(Object jvm) {
         return ProgramThreads.jvm().threads().length;
     }
 
-    @InPlaceOf(type = JVM, forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static int getDaemonThreadCount(Object jvm) {
         int count = 0;
         for (var thread : ProgramThreads.jvm().threads()) {
@@ -37,7 +37,7 @@ public final class ProgramCounters {
         return count;
     }
 
-    @InPlaceOf(type = JVM, forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static int getPeakThreadCount(Object jvm) {
         return ProgramThreads.jvm().peakThreads();
     }
@@ -47,7 +47,7 @@ public final class ProgramCounters {
         ProgramThreads.jvm().resetPeakThreads();
     }
 
-    @InPlaceOf(type = JVM, forPrograms = true)
+    @InPlaceOf(type = VM_MANAGEMENT_CLASS, forPrograms = true)
     public static long getTotalThreadCount(Object jvm) {
         return ProgramThreads.jvm().startedThreads();
     }

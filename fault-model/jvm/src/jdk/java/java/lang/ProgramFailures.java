@@ -13,15 +13,15 @@ import java.util.TreeMap;
 /// stack traces trimmed to be deterministic.
 public final class ProgramFailures {
 
-    private static final int MOST_FRAMES = 64;
-    private static final int MOST_CAUSES = 8;
-    private static final int LONGEST_MESSAGE = 2_000;
+    private static final int MAX_FRAMES = 64;
+    private static final int MAX_CAUSES = 8;
+    private static final int MAX_MESSAGE_LENGTH = 2_000;
 
     /// A frame that a stack overflow has this often is part of the recursion.
-    private static final int RECURSIVE = 8;
+    private static final int RECURSION_THRESHOLD = 8;
 
     /// The last exception reported by each thread, since handlers pass one on to other handlers.
-    private final Map<Long, Throwable> reported = new HashMap<>();
+    private final Map<Long, Throwable> lastReportedByThread = new HashMap<>();
 
     /// Called when a thread dies, and by pools and libraries whose threads outlive a failed task.
     @InPlaceOf(Thread.UncaughtExceptionHandler.class)
@@ -42,28 +42,30 @@ public final class ProgramFailures {
     private static void report(Thread thread, Throwable thrown) {
         var jvm = ProgramThreads.jvm();
         if (jvm == null
-                || jvm.failures().reported.put(Thread.currentThread().tid, thrown) == thrown) {
+                || jvm.failures().lastReportedByThread.put(Thread.currentThread().tid, thrown)
+                        == thrown) {
             return;
         }
-        jvm.limitations().uncaught(thrown);
+        jvm.limitations().onUncaughtException(thrown);
         var name = thread.getName().isEmpty() ? "#" + (int) thread.tid : thread.getName();
         var exception = describe(thrown);
         var stack = stack(thrown);
         ProgramThreads.outside(() -> {
-            jvm.platform().failed(name, exception, stack, thrown instanceof AssertionError);
+            jvm.platform()
+                    .onThreadFailure(name, exception, stack, thrown instanceof AssertionError);
             return null;
         });
     }
 
     void forget(Thread terminated) {
-        reported.remove(terminated.tid);
+        lastReportedByThread.remove(terminated.tid);
     }
 
     private static String describe(Throwable thrown) {
         try {
             var text = thrown.toString();
-            return text.length() > LONGEST_MESSAGE
-                    ? text.substring(0, LONGEST_MESSAGE) + " …"
+            return text.length() > MAX_MESSAGE_LENGTH
+                    ? text.substring(0, MAX_MESSAGE_LENGTH) + " …"
                     : text;
         } catch (RuntimeException e) {
             return thrown.getClass().getName();
@@ -73,7 +75,7 @@ public final class ProgramFailures {
     private static String stack(Throwable thrown) {
         var lines = new ArrayList<>(frames(thrown));
         var cause = thrown.getCause();
-        for (int i = 0; i < MOST_CAUSES && cause != null; i++, cause = cause.getCause()) {
+        for (int i = 0; i < MAX_CAUSES && cause != null; i++, cause = cause.getCause()) {
             lines.add("Caused by: " + describe(cause));
             lines.addAll(frames(cause));
         }
@@ -89,25 +91,25 @@ public final class ProgramFailures {
         for (var frame : thrown.getStackTrace()) {
             counts.merge("\tat " + frame, 1, Integer::sum);
         }
-        counts.values().removeIf(count -> count < RECURSIVE);
-        return counts.keySet().stream().limit(MOST_FRAMES).toList();
+        counts.values().removeIf(count -> count < RECURSION_THRESHOLD);
+        return counts.keySet().stream().limit(MAX_FRAMES).toList();
     }
 
     /// The lines of a stack trace, without the frames with which the simulation runs a thread.
     static List<String> frames(StackTraceElement... stack) {
         int end = stack.length;
-        while (end > 0 && isBelowProgram(stack[end - 1])) {
+        while (end > 0 && isSimulatorFrame(stack[end - 1])) {
             end--;
         }
         return Arrays.stream(stack, 0, end == 0 ? stack.length : end)
                 .filter(frame -> !frame.getClassName().startsWith("java.lang.VirtualThread"))
                 .filter(frame -> !frame.getClassName().startsWith("java.lang.Program"))
-                .limit(MOST_FRAMES)
+                .limit(MAX_FRAMES)
                 .map(frame -> "\tat " + frame)
                 .toList();
     }
 
-    private static boolean isBelowProgram(StackTraceElement frame) {
+    private static boolean isSimulatorFrame(StackTraceElement frame) {
         return frame.getModuleName() != null
                 || frame.getClassName().startsWith("io.faultline.model.runtime.JavaProcess")
                 || frame.getClassName().equals("io.faultline.model.runtime.MainMethod");

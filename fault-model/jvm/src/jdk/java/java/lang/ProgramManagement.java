@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 /// platform threads.
 public final class ProgramManagement {
 
-    private static final String BEAN = "sun.management.ThreadImpl";
+    private static final String THREAD_BEAN_CLASS = "sun.management.ThreadImpl";
 
-    private static final String RECORDING = "jdk.management.jfr";
+    private static final String JFR_MODULE = "jdk.management.jfr";
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
@@ -30,13 +30,13 @@ public final class ProgramManagement {
 
     /// Clears the Flight Recorder MXBean, which the JDK shares among the MBean servers of all
     /// programs and which retains the last of those servers.
-    public static void forget() {
-        var module = ModuleLayer.boot().findModule(RECORDING).orElse(null);
+    public static void clearFlightRecorderBean() {
+        var module = ModuleLayer.boot().findModule(JFR_MODULE).orElse(null);
         var type =
                 module == null
                         ? null
                         : Class.forName(
-                                module, RECORDING + ".internal.FlightRecorderMXBeanProvider");
+                                module, JFR_MODULE + ".internal.FlightRecorderMXBeanProvider");
         if (type == null || UNSAFE.shouldBeInitialized(type)) {
             return;
         }
@@ -49,7 +49,7 @@ public final class ProgramManagement {
     }
 
     @InPlaceOf(value = Thread.class, forPrograms = true)
-    @InPlaceOf(type = BEAN, forPrograms = true)
+    @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static Thread[] getThreads() {
         return ProgramThreads.jvm().threads();
     }
@@ -61,23 +61,23 @@ public final class ProgramManagement {
                 .toArray(StackTraceElement[][]::new);
     }
 
-    @InPlaceOf(type = BEAN, forPrograms = true)
+    @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static void getThreadInfo1(long[] ids, int depth, Object infos) {
         for (int i = 0; i < ids.length; i++) {
             for (var thread : getThreads()) {
                 if (ProgramThreads.threadId(thread) == ids[i]) {
-                    Array.set(infos, i, info(thread, depth));
+                    Array.set(infos, i, threadInfo(thread, depth));
                 }
             }
         }
     }
 
-    private static Object info(Thread thread, int depth) {
+    private static Object threadInfo(Thread thread, int depth) {
         var trace = thread.getStackTrace();
-        return JdkReflection.make(
+        return JdkReflection.newInstance(
                 JdkReflection.type("java.lang.management.ThreadInfo"),
                 thread,
-                status(thread.getState()),
+                jvmtiState(thread.getState()),
                 null,
                 null,
                 0L,
@@ -94,7 +94,7 @@ public final class ProgramManagement {
     }
 
     /// Converts a thread state to its JVMTI code.
-    private static int status(Thread.State state) {
+    private static int jvmtiState(Thread.State state) {
         return switch (state) {
             case NEW -> 0;
             case TERMINATED -> 0x2;
@@ -105,7 +105,7 @@ public final class ProgramManagement {
         };
     }
 
-    @InPlaceOf(type = BEAN, forPrograms = true)
+    @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static Object dumpThreads0(long[] ids, boolean monitors, boolean locks, int depth) {
         var all = ids;
         if (all == null) {
@@ -133,13 +133,13 @@ public final class ProgramManagement {
     }
 
     /// Finds the threads that wait for each other's monitors or locks.
-    @InPlaceOf(type = BEAN, forPrograms = true)
+    @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static Thread[] findDeadlockedThreads0() {
         return deadlocked(thread -> isBlocked(thread) || LockOwners.of(thread) != null);
     }
 
     /// Finds the threads that wait for each other's monitors.
-    @InPlaceOf(type = BEAN, forPrograms = true)
+    @InPlaceOf(type = THREAD_BEAN_CLASS, forPrograms = true)
     public static Thread[] findMonitorDeadlockedThreads0() {
         return deadlocked(ProgramManagement::isBlocked);
     }
@@ -151,7 +151,7 @@ public final class ProgramManagement {
     @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // as the JVM does
     private static Thread[] deadlocked(Predicate<Thread> waits) {
         var waiting = Arrays.stream(getThreads()).filter(waits).toList();
-        int[] owners = owners(waiting);
+        int[] owners = lockOwnerIndexes(waiting);
         var found = new ArrayList<Thread>();
         for (int start = 0; start < owners.length; start++) {
             int at = owners[start];
@@ -166,7 +166,7 @@ public final class ProgramManagement {
     }
 
     /// For each waiting thread, the index of the one that holds its monitor or lock, or -1.
-    private static int[] owners(List<Thread> waiting) {
+    private static int[] lockOwnerIndexes(List<Thread> waiting) {
         var monitors =
                 waiting.stream().anyMatch(ProgramManagement::isBlocked)
                         ? ProgramThreads.outside(() -> waiting.stream().map(Monitors::of).toList())
@@ -176,7 +176,7 @@ public final class ProgramManagement {
         for (int i = 0; i < owners.length; i++) {
             for (int other = 0; other < owners.length; other++) {
                 if (isBlocked(waiting.get(i))
-                        ? monitors.get(other).owns(monitors.get(i).wanted())
+                        ? monitors.get(other).owns(monitors.get(i).awaitedMonitor())
                         : LockOwners.of(waiting.get(i)) == waiting.get(other)) {
                     owners[i] = other;
                 }

@@ -11,7 +11,7 @@ public final class ProgramModules {
 
     /// Called before a loader defines a class.
     static void prepare(ClassLoader loader) {
-        if (ProgramAgents.isOfJvm(loader)
+        if (ProgramAgents.isSharedLoader(loader)
                 || !ProgramThreads.isHere()
                 || !loader.classes.isEmpty()) {
             return;

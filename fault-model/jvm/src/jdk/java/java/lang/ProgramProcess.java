@@ -11,9 +11,9 @@ import java.util.Map;
 /// runtime and memory MXBeans: pid, uptime, environment, JVM arguments and memory usage.
 public final class ProgramProcess {
 
-    private static final String POOL = "sun.management.MemoryPoolImpl";
-    private static final long NON_HEAP = 64L << 20;
-    private static final long MILLISECOND = 1_000_000;
+    private static final String MEMORY_POOL_CLASS = "sun.management.MemoryPoolImpl";
+    private static final long NON_HEAP_BYTES = 64L << 20;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private ProgramProcess() {}
 
@@ -73,13 +73,13 @@ public final class ProgramProcess {
 
     @InPlaceOf(type = "sun.management.VMManagementImpl", forPrograms = true)
     public static long getUptime0(Object management) {
-        return ProgramThreads.jvm().age() / MILLISECOND;
+        return ProgramThreads.jvm().uptimeNanos() / NANOS_PER_MILLI;
     }
 
     @InPlaceOf(type = "sun.management.VMManagement", forPrograms = true)
     public static long getStartupTime(Object management) {
         var jvm = ProgramThreads.jvm();
-        return (jvm.epochNanos() - jvm.age()) / MILLISECOND;
+        return (jvm.epochNanos() - jvm.uptimeNanos()) / NANOS_PER_MILLI;
     }
 
     /// Returns the program's JVM arguments. The real ones have machine-specific paths and sizes.
@@ -91,17 +91,17 @@ public final class ProgramProcess {
 
     /// The old generation holds the whole heap, and the metaspace all other memory, so that the
     /// pools add up to the totals.
-    @InPlaceOf(type = POOL, forPrograms = true)
-    @InPlaceOf(type = POOL, member = "getPeakUsage0", forPrograms = true)
+    @InPlaceOf(type = MEMORY_POOL_CLASS, forPrograms = true)
+    @InPlaceOf(type = MEMORY_POOL_CLASS, member = "getPeakUsage0", forPrograms = true)
     public static Object getUsage0(Object pool) {
         var name = (String) JdkReflection.callOn(pool, "getName");
         if (name.endsWith("Old Gen") || "Tenured Gen".equals(name)) {
             return getMemoryUsage0(null, true);
         }
-        return "Metaspace".equals(name) ? getMemoryUsage0(null, false) : usage(0, 0, -1);
+        return "Metaspace".equals(name) ? getMemoryUsage0(null, false) : memoryUsage(0, 0, -1);
     }
 
-    @InPlaceOf(type = POOL, forPrograms = true)
+    @InPlaceOf(type = MEMORY_POOL_CLASS, forPrograms = true)
     public static Object getCollectionUsage0(Object pool) {
         boolean isCollected =
                 (Boolean) JdkReflection.callOn(pool, "isCollectionUsageThresholdSupported");
@@ -113,15 +113,15 @@ public final class ProgramProcess {
     public static Object getMemoryUsage0(Object memory, boolean isHeap) {
         long total = ProgramRuntime.totalMemory(null);
         return isHeap
-                ? usage(
+                ? memoryUsage(
                         total - ProgramRuntime.freeMemory(null),
                         total,
                         ProgramRuntime.maxMemory(null))
-                : usage(NON_HEAP, NON_HEAP, -1);
+                : memoryUsage(NON_HEAP_BYTES, NON_HEAP_BYTES, -1);
     }
 
-    private static Object usage(long used, long committed, long max) {
-        return JdkReflection.make(
+    private static Object memoryUsage(long used, long committed, long max) {
+        return JdkReflection.newInstance(
                 JdkReflection.type("java.lang.management.MemoryUsage"), 0L, used, committed, max);
     }
 }

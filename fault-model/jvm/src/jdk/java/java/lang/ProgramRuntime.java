@@ -48,7 +48,7 @@ public final class ProgramRuntime {
             runtime.exit(status);
         } else {
             jvm.exit(status);
-            waitForEnd();
+            parkForever();
         }
     }
 
@@ -59,12 +59,12 @@ public final class ProgramRuntime {
             runtime.halt(status);
         } else {
             jvm.end(status);
-            waitForEnd();
+            parkForever();
         }
     }
 
     /// Parks permanently: the thread that ends a program never returns.
-    private static void waitForEnd() {
+    private static void parkForever() {
         while (true) {
             LockSupport.park();
         }
@@ -80,7 +80,7 @@ public final class ProgramRuntime {
     /// the program until the real JVM exits.
     @InPlaceOf(Runtime.class)
     public static void addShutdownHook(Runtime runtime, Thread hook) {
-        if (ProgramThreads.jvm() == ProgramThreads.anyJvm()) {
+        if (ProgramThreads.jvm() == ProgramThreads.jvmEvenInInitialiser()) {
             runtime.addShutdownHook(hook);
         }
     }
@@ -95,7 +95,7 @@ public final class ProgramRuntime {
                 && jvm != null
                 && function.startsWith("Java_")
                 && function.contains("__")) {
-            jvm.limitations().calledUnlinkedMethod();
+            jvm.limitations().onUnlinkedMethodCall();
         }
         return address;
     }

@@ -23,7 +23,7 @@ public final class ProgramSubprocess extends Process {
     private static final String ENOENT = "Exec failed, error: 2 (No such file or directory) ";
 
     /// Subprocesses are numbered after their parent.
-    private static final int PIDS = 30_000;
+    private static final int PIDS_PER_PARENT = 30_000;
 
     private final InputStream stdout;
     private final InputStream stderr;
@@ -34,16 +34,16 @@ public final class ProgramSubprocess extends Process {
             throws IOException {
         var jvm = ProgramThreads.jvm();
         var output = isMerged ? result.stdout() + result.stderr() : result.stdout();
-        stdout = deliver(output, redirects == null ? Redirect.PIPE : redirects[1], false);
+        stdout = redirectOutput(output, redirects == null ? Redirect.PIPE : redirects[1], false);
         stderr =
                 isMerged
                         ? InputStream.nullInputStream()
-                        : deliver(
+                        : redirectOutput(
                                 result.stderr(),
                                 redirects == null ? Redirect.PIPE : redirects[2],
                                 true);
         exitCode = result.exitCode();
-        pid = jvm.pid() + 1 + jvm.nextHidden("subprocess") % PIDS;
+        pid = jvm.pid() + 1 + jvm.nextHiddenClassNumber("subprocess") % PIDS_PER_PARENT;
     }
 
     /// Backs `ProcessBuilder.start` and `Runtime.exec`.
@@ -88,7 +88,7 @@ public final class ProgramSubprocess extends Process {
     }
 
     /// Sends output to where it is redirected, and returns what the parent can read.
-    private static InputStream deliver(String text, Redirect to, boolean isError)
+    private static InputStream redirectOutput(String text, Redirect to, boolean isError)
             throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         if (to.equals(Redirect.PIPE)) {

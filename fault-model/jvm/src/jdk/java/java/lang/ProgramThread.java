@@ -25,7 +25,7 @@ import jdk.internal.vm.ThreadContainer;
 public class ProgramThread extends VirtualThread {
 
     private final Runnable target;
-    private boolean isFirst;
+    private boolean isMainThread;
 
     public ProgramThread() {
         this(null, null, null, 0, true);
@@ -40,23 +40,23 @@ public class ProgramThread extends VirtualThread {
     }
 
     public ProgramThread(String name) {
-        this(null, null, checked(name), 0, true);
+        this(null, null, requireName(name), 0, true);
     }
 
     public ProgramThread(ThreadGroup group, String name) {
-        this(group, null, checked(name), 0, true);
+        this(group, null, requireName(name), 0, true);
     }
 
     public ProgramThread(Runnable task, String name) {
-        this(null, task, checked(name), 0, true);
+        this(null, task, requireName(name), 0, true);
     }
 
     public ProgramThread(ThreadGroup group, Runnable task, String name) {
-        this(group, task, checked(name), 0, true);
+        this(group, task, requireName(name), 0, true);
     }
 
     public ProgramThread(ThreadGroup group, Runnable task, String name, long stackSize) {
-        this(group, task, checked(name), stackSize, true);
+        this(group, task, requireName(name), stackSize, true);
     }
 
     public ProgramThread(
@@ -67,14 +67,14 @@ public class ProgramThread extends VirtualThread {
     /// The constructor that `Thread.Builder` uses.
     public ProgramThread(
             ThreadGroup group, String name, int characteristics, Runnable task, long stackSize) {
-        this(null, new Body(), group, task, checked(name), characteristics);
+        this(null, new Body(), group, task, requireName(name), characteristics);
     }
 
     /// Creates a thread on behalf of the simulator, such as a program's main thread.
     public ProgramThread(SimulatedJvm jvm, Runnable task, String name) {
         this(jvm, new Body(), jvm.group(), task, name, NO_INHERIT_THREAD_LOCALS);
-        tid = jvm.nextThread();
-        isFirst = true;
+        tid = jvm.nextThreadId();
+        isMainThread = true;
     }
 
     private ProgramThread(
@@ -115,13 +115,13 @@ public class ProgramThread extends VirtualThread {
             try {
                 thread.run();
             } catch (Throwable thrown) {
-                if (thread.isFirst) {
-                    ((SimulatedJvm) thread.scheduler).failed();
+                if (thread.isMainThread) {
+                    ((SimulatedJvm) thread.scheduler).onMainThreadFailed();
                 }
                 thread.dispatchUncaughtException(thrown);
             } finally {
                 if (thread.scheduler instanceof SimulatedJvm jvm) {
-                    jvm.ended(thread);
+                    jvm.onThreadTerminated(thread);
                 } else {
                     Continuation.unpin();
                 }
@@ -129,7 +129,7 @@ public class ProgramThread extends VirtualThread {
         }
     }
 
-    private static String checked(String name) {
+    private static String requireName(String name) {
         if (name == null) {
             throw new NullPointerException("'name' is null");
         }
@@ -149,7 +149,7 @@ public class ProgramThread extends VirtualThread {
             throw new IllegalThreadStateException();
         }
         if (scheduler instanceof SimulatedJvm jvm) {
-            jvm.began(this);
+            jvm.onThreadStarted(this);
         } else if (!isDaemon()) {
             Carriers.keepAlive(this);
         }

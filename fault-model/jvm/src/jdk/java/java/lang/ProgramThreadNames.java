@@ -49,6 +49,6 @@ public final class ProgramThreadNames {
     private static void label(VirtualThread thread, String name) {
         var jvm = (SimulatedJvm) thread.scheduler;
         thread.faultlineName = name;
-        thread.name = jvm.host() + (jvm.isOver() ? " (ended)/" : "/") + nameOrNumber(thread);
+        thread.name = jvm.host() + (jvm.hasTerminated() ? " (ended)/" : "/") + nameOrNumber(thread);
     }
 }

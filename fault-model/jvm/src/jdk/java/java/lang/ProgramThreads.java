@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 public final class ProgramThreads {
 
     /// The program thread that was mounted last. Only one runs at a time.
-    private static volatile VirtualThread running;
+    private static volatile VirtualThread runningThread;
 
     /// The threads that are running JDK static initialisers; null if there are none.
-    private static List<VirtualThread> initialising;
+    private static List<VirtualThread> initialisingThreads;
 
-    /// The state to restore for each entry of [#initialising].
-    private static List<SavedThreadState> saved;
+    /// The state to restore for each entry of [#initialisingThreads].
+    private static List<SavedThreadState> savedStates;
 
     private ProgramThreads() {}
 
@@ -52,36 +52,36 @@ public final class ProgramThreads {
     }
 
     /// Like [#jvm()], but also returns the process during a JDK static initialiser.
-    public static SimulatedJvm anyJvm() {
+    public static SimulatedJvm jvmEvenInInitialiser() {
         return Thread.currentThread() instanceof VirtualThread thread ? jvm(thread) : null;
     }
 
     private static boolean isInitialising(VirtualThread thread) {
-        var threads = initialising;
+        var threads = initialisingThreads;
         return threads != null && threads.contains(thread);
     }
 
     /// Records that the calling thread enters a JDK static initialiser.
     @SuppressWarnings("PMD.NonThreadSafeSingleton") // One thread runs at a time.
-    public static void initialise() {
+    public static void enterInitialiser() {
         if (Thread.currentThread() instanceof VirtualThread thread && jvm(thread) != null) {
-            if (initialising == null) {
-                saved = new ArrayList<>();
-                initialising = new ArrayList<>();
+            if (initialisingThreads == null) {
+                savedStates = new ArrayList<>();
+                initialisingThreads = new ArrayList<>();
             }
-            initialising.add(thread);
-            saved.add(new SavedThreadState(thread));
+            initialisingThreads.add(thread);
+            savedStates.add(new SavedThreadState(thread));
         }
     }
 
     /// Records that the calling thread leaves a JDK static initialiser.
-    public static void initialised() {
+    public static void exitInitialiser() {
         if (Thread.currentThread() instanceof VirtualThread thread && jvm(thread) != null) {
-            int innermost = initialising.lastIndexOf(thread);
-            initialising.remove(innermost);
-            saved.remove(innermost).restore();
-            if (initialising.isEmpty()) {
-                initialising = null;
+            int innermost = initialisingThreads.lastIndexOf(thread);
+            initialisingThreads.remove(innermost);
+            savedStates.remove(innermost).restore();
+            if (initialisingThreads.isEmpty()) {
+                initialisingThreads = null;
             }
         }
     }
@@ -110,7 +110,7 @@ public final class ProgramThreads {
         } catch (LinkageError e) {
             // An UnsatisfiedLinkError is how a program learns that a library was refused.
             if (jvm(thread) != null && !(e instanceof UnsatisfiedLinkError)) {
-                jvm(thread).platform().breakDown(e);
+                jvm(thread).platform().abortWithInternalError(e);
             }
             throw e;
         } finally {
@@ -120,8 +120,8 @@ public final class ProgramThreads {
     }
 
     /// Ends the run of the calling thread, if it belongs to a program, with an internal error.
-    public static void breakDown(LinkageError error) {
-        if (anyJvm() instanceof SimulatedJvm jvm) {
+    public static void abortWithInternalError(LinkageError error) {
+        if (jvmEvenInInitialiser() instanceof SimulatedJvm jvm) {
             outside(new Breakdown(jvm, error));
         }
     }
@@ -130,13 +130,13 @@ public final class ProgramThreads {
     private record Breakdown(SimulatedJvm jvm, LinkageError error) implements Supplier<Void> {
         @Override
         public Void get() {
-            jvm.platform().breakDown(error);
+            jvm.platform().abortWithInternalError(error);
             return null;
         }
     }
 
     /// The id by which the JVM knows the calling thread as the owner of a monitor.
-    public static long monitorId() {
+    public static long monitorOwnerId() {
         return Thread.currentThread().tid;
     }
 
@@ -162,21 +162,21 @@ public final class ProgramThreads {
     @InPlaceOf(VirtualThread.class)
     public static void afterYield(VirtualThread thread) {
         var jvm = jvm(thread);
-        if (jvm != null && jvm.waiting().continuesStep(thread, jvm)) {
+        if (jvm != null && jvm.monitorWaiters().continuesStep(thread, jvm)) {
             return;
         }
-        if (jvm != null && !jvm.isForcing()) {
+        if (jvm != null && !jvm.isPreempting()) {
             thread.faultlinePauses++;
         }
         thread.afterYield();
         if (jvm != null) {
-            jvm.waiting().paused(thread);
+            jvm.monitorWaiters().onPaused(thread);
         }
     }
 
     /// Drops the reference to the last running thread, which would retain its finished run.
-    public static void forget() {
-        running = null;
+    public static void clearRunningThread() {
+        runningThread = null;
     }
 
     /// Called when a virtual thread starts or resumes.
@@ -184,7 +184,7 @@ public final class ProgramThreads {
     @ChangesCurrentThread
     public static void mount(VirtualThread thread) {
         if (jvm(thread) != null) {
-            running = thread;
+            runningThread = thread;
         }
         thread.mount();
     }
@@ -192,12 +192,12 @@ public final class ProgramThreads {
     /// Returns a human-readable explanation of why the running thread is stuck.
     ///
     /// @return null if it is too early to tell
-    public static String obstacle(Platform.Stall stall) {
-        var thread = running;
+    public static String explainStall(Platform.Stall stall) {
+        var thread = runningThread;
         var state = thread.threadState();
 
         var initialiser =
-                SimulatedJvm.staying()
+                SimulatedJvm.pinnedWaiters()
                         .flatMap(it -> Stream.of(it.getStackTrace()))
                         .filter(frame -> frame.getMethodName().equals("<clinit>"))
                         .findFirst();
@@ -206,7 +206,7 @@ public final class ProgramThreads {
             return null;
         }
         var what = "thread '" + thread.getName() + "' ";
-        var where = ", at " + StuckThreads.line(thread);
+        var where = ", at " + StuckThreads.topApplicationFrame(thread);
         if (stall == Platform.Stall.BUSY) {
             return what
                     + "has used ten seconds of processor time in one call"
@@ -240,14 +240,14 @@ public final class ProgramThreads {
         if (jvm == null) {
             unsafe.park(isAbsolute, nanos);
         } else {
-            jvm.stay(Thread.currentThread(), nanos);
+            jvm.waitPinned(Thread.currentThread(), nanos);
         }
     }
 
     /// Unparks a pinned virtual thread.
     @InPlaceOf(value = Unsafe.class, member = "unpark", in = "java.lang.VirtualThread")
     public static void unparkCarrier(Unsafe unsafe, Object carrier) {
-        if (!SimulatedJvm.leave((Thread) carrier)) {
+        if (!SimulatedJvm.endPinnedWait((Thread) carrier)) {
             unsafe.unpark(carrier);
         }
     }
@@ -299,14 +299,16 @@ public final class ProgramThreads {
     /// Returns the scheduler for a new thread, or null if it inherits its parent's. A thread that a
     /// JDK initialiser creates belongs to the JVM, not to the program that happened to be first.
     static Executor scheduler(SimulatedJvm given) {
-        return given == null && jvm() != anyJvm() ? VirtualThread.DEFAULT_SCHEDULER : given;
+        return given == null && jvm() != jvmEvenInInitialiser()
+                ? VirtualThread.DEFAULT_SCHEDULER
+                : given;
     }
 
     /// Threads are numbered in each program.
     @InPlaceOf(Thread.ThreadIdentifiers.class)
     public static long next() {
         var jvm = jvm();
-        return jvm == null ? Thread.ThreadIdentifiers.next() : jvm.nextThread();
+        return jvm == null ? Thread.ThreadIdentifiers.next() : jvm.nextThreadId();
     }
 
     /// Default thread names are numbered in each program.

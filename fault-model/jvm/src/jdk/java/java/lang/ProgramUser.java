@@ -11,7 +11,7 @@ public final class ProgramUser {
     private static final String UNIX_SYSTEM = "com.sun.security.auth.module.UnixSystem";
 
     /// The uid and gid, matching the output of the built-in `id` command.
-    private static final long ID = 1000;
+    private static final long USER_ID = 1000;
 
     private ProgramUser() {}
 
@@ -27,8 +27,8 @@ public final class ProgramUser {
             type = type.getSuperclass();
         }
         unsafe.putReference(system, unsafe.objectFieldOffset(type, "username"), "user");
-        unsafe.putLong(system, unsafe.objectFieldOffset(type, "uid"), ID);
-        unsafe.putLong(system, unsafe.objectFieldOffset(type, "gid"), ID);
-        unsafe.putReference(system, unsafe.objectFieldOffset(type, "groups"), new long[] {ID});
+        unsafe.putLong(system, unsafe.objectFieldOffset(type, "uid"), USER_ID);
+        unsafe.putLong(system, unsafe.objectFieldOffset(type, "gid"), USER_ID);
+        unsafe.putReference(system, unsafe.objectFieldOffset(type, "groups"), new long[] {USER_ID});
     }
 }

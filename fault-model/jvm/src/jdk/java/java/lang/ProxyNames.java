@@ -26,54 +26,55 @@ public final class ProxyNames {
     /// The internal names, by package and interfaces.
     private final Map<String, String> internalNames = new HashMap<>();
 
-    private final Set<String> taken = new HashSet<>();
+    private final Set<String> usedNames = new HashSet<>();
 
     /// The internal names of the running process's proxies, by their visible names, if these
     /// differ.
     private final Map<String, String> aliases = new HashMap<>();
 
     /// The numbers in both names of each alias.
-    private final Set<String> ambiguous = new HashSet<>();
+    private final Set<String> ambiguousNumbers = new HashSet<>();
 
-    private final List<Class<?>> renamed = new ArrayList<>();
+    private final List<Class<?>> renamedClasses = new ArrayList<>();
 
     ProxyNames(ReusedLoader loader) {
         this.loader = loader;
     }
 
     /// Returns the internal name for a proxy class that the JDK is about to generate.
-    public static String choose(ClassLoader loader, String name, List<Class<?>> interfaces) {
+    public static String chooseInternalName(
+            ClassLoader loader, String name, List<Class<?>> interfaces) {
         var reused = ReusedLoader.of(loader);
-        return reused == null ? name : reused.proxyNames.choose(name, interfaces);
+        return reused == null ? name : reused.proxyNames.chooseInternalName(name, interfaces);
     }
 
-    private String choose(String name, List<Class<?>> interfaces) {
+    private String chooseInternalName(String name, List<Class<?>> interfaces) {
         var key = name.substring(0, name.lastIndexOf(PREFIX)) + interfaces;
         var internal = internalNames.get(key);
         if (internal == null) {
-            internal = taken.contains(name) ? name + "_" + taken.size() : name;
+            internal = usedNames.contains(name) ? name + "_" + usedNames.size() : name;
             internalNames.put(key, internal);
-            taken.add(internal);
+            usedNames.add(internal);
         } else if (loader.hasGenerated(internal)) {
-            throw loader.diverged(name);
+            throw loader.reportDivergence(name);
         }
         if (!internal.equals(name)) {
             aliases.put(name, internal);
-            ambiguous.add(numberAt(name, name.lastIndexOf(PREFIX)));
-            ambiguous.add(numberAt(internal, internal.lastIndexOf(PREFIX)));
+            ambiguousNumbers.add(numberAt(name, name.lastIndexOf(PREFIX)));
+            ambiguousNumbers.add(numberAt(internal, internal.lastIndexOf(PREFIX)));
         }
         return internal;
     }
 
-    /// Returns the result of [#choose] for a visible name.
-    public static String chosen(ClassLoader loader, String name) {
+    /// Returns the result of [#chooseInternalName] for a visible name.
+    public static String internalNameOf(ClassLoader loader, String name) {
         var reused = ReusedLoader.of(loader);
         return reused == null ? name : reused.proxyNames.aliases.getOrDefault(name, name);
     }
 
     /// Gives a proxy class that has just been defined its visible name.
     public static void rename(Class<?> type, String name) {
-        ReusedLoader.of(type.getClassLoader()).proxyNames.renamed.add(type);
+        ReusedLoader.of(type.getClassLoader()).proxyNames.renamedClasses.add(type);
         setName(type, name.intern());
     }
 
@@ -85,14 +86,14 @@ public final class ProxyNames {
 
     /// Restores the internal names. No map may have the classes as keys any more.
     void reset() {
-        renamed.forEach(type -> setName(type, null));
-        renamed.clear();
+        renamedClasses.forEach(type -> setName(type, null));
+        renamedClasses.clear();
         aliases.clear();
-        ambiguous.clear();
+        ambiguousNumbers.clear();
     }
 
     /// Invalidates the run if a text that goes to or comes from the JVM names a renamed proxy.
-    static void expectNoneIn(String text) {
+    static void checkNoRenamedProxy(String text) {
         if (text != null && text.contains(PREFIX)) {
             var reused = ReusedLoader.here();
             if (reused != null && reused.proxyNames.hasAmbiguousName(text)) {
@@ -102,41 +103,41 @@ public final class ProxyNames {
     }
 
     /// The JVM would resolve such a name in a generated class.
-    void expectNoneIn(byte[] classFile) {
-        if (!ambiguous.isEmpty()) {
-            expectNoneIn(new String(classFile, StandardCharsets.ISO_8859_1));
+    void checkNoRenamedProxy(byte[] classFile) {
+        if (!ambiguousNumbers.isEmpty()) {
+            checkNoRenamedProxy(new String(classFile, StandardCharsets.ISO_8859_1));
         }
     }
 
     /// The JVM has put internal names into the messages of these exceptions.
-    static void expectNoneIn(Throwable thrown) {
+    static void checkNoRenamedProxy(Throwable thrown) {
         if (thrown instanceof ClassCastException
                 || thrown instanceof ArrayStoreException
                 || thrown instanceof LinkageError) {
-            expectNoneIn(thrown.detailMessage);
+            checkNoRenamedProxy(thrown.detailMessage);
         }
     }
 
     @AddedTo(Throwable.class)
     public static String getMessage(Throwable thrown) {
         if (ClassGuards.areInUse) {
-            expectNoneIn(thrown);
+            checkNoRenamedProxy(thrown);
         }
         return thrown.detailMessage;
     }
 
     /// An array class keeps its name, which contains the internal name of its elements.
-    static void namesArray(String name) {
+    static void onArrayNamed(String name) {
         var reused = name.contains(PREFIX) ? ReusedLoader.here() : null;
         if (reused != null) {
-            expectNoneIn(name);
+            checkNoRenamedProxy(name);
             reused.reuse.retire();
         }
     }
 
     private boolean hasAmbiguousName(String text) {
         for (int at = text.indexOf(PREFIX); at >= 0; at = text.indexOf(PREFIX, at + 1)) {
-            if (ambiguous.contains(numberAt(text, at))) {
+            if (ambiguousNumbers.contains(numberAt(text, at))) {
                 return true;
             }
         }

@@ -20,7 +20,7 @@ import java.util.Map;
 public final class ReusedLoader {
 
     /// Generated classes accumulate if each process gives them new names.
-    private static final int MOST_GENERATED = 5_000;
+    private static final int MAX_GENERATED_CLASSES = 5_000;
 
     final ClassReuse reuse;
     final Map<String, Module> proxyModules = new HashMap<>();
@@ -28,12 +28,12 @@ public final class ReusedLoader {
 
     private final ClassLoader loader;
     private final List<GuardedClass> classes = new ArrayList<>();
-    private final Map<String, GuardedClass> named = new HashMap<>();
+    private final Map<String, GuardedClass> classesByName = new HashMap<>();
     private final List<RelinkedSwitch> switches = new ArrayList<>();
     private boolean isFirstUse = true;
 
     /// The classes that were added after the first process, and are not from the class path.
-    private int generated;
+    private int generatedClassCount;
 
     private ReusedLoader(ClassLoader loader, ClassReuse reuse) {
         this.loader = loader;
@@ -60,13 +60,13 @@ public final class ReusedLoader {
 
     /// Returns null if the classes that a loader defines now are ordinary ones.
     static ReusedLoader responsibleFor(ClassLoader loader) {
-        if (ProgramAgents.isOfJvm(loader)) {
+        if (ProgramAgents.isSharedLoader(loader)) {
             return null;
         }
         return loader instanceof InstrumentingLoader ? of(loader) : here();
     }
 
-    static void invalidateRunHere() {
+    static void invalidateCurrentRun() {
         var reused = here();
         if (reused != null) {
             reused.reuse.invalidateRun();
@@ -74,7 +74,7 @@ public final class ReusedLoader {
     }
 
     /// Invalidates the run, and returns an error with which the thread leaves the JDK.
-    LinkageError diverged(String name) {
+    LinkageError reportDivergence(String name) {
         reuse.invalidateRun();
         return new LinkageError(name + " cannot be reused; the run is repeated with new classes");
     }
@@ -94,22 +94,22 @@ public final class ReusedLoader {
 
     /// Returns the class that an earlier process has generated from the same bytes; null if the JVM
     /// is to define the class, or to reject it as a duplicate.
-    Class<?> redefined(ClassLoader definer, GuardedFile file) {
-        var earlier = definer == loader ? named.get(file.name()) : null;
+    Class<?> previouslyGeneratedClass(ClassLoader definer, GuardedFile file) {
+        var earlier = definer == loader ? classesByName.get(file.name()) : null;
         if (earlier == null || isFirstUse || earlier.isGenerated && !earlier.isDormant) {
             return null;
         }
         if (!earlier.isDormant || !Arrays.equals(earlier.file.bytes(), file.bytes())) {
-            throw diverged(file.name());
+            throw reportDivergence(file.name());
         }
-        reuse.defines(file.name(), true);
+        reuse.onClassDefinition(file.name(), true);
         earlier.isDormant = false;
         return earlier.type;
     }
 
     /// Whether the running process has generated a class of this name.
     boolean hasGenerated(String name) {
-        var guarded = named.get(name);
+        var guarded = classesByName.get(name);
         return guarded != null && guarded.isGenerated && !guarded.isDormant;
     }
 
@@ -119,13 +119,13 @@ public final class ReusedLoader {
             new GuardedClass(type, file, this, true);
             return;
         }
-        reuse.defines(file.name(), false);
-        var listed = reuse.onClassPath(file.name()).orElse(null);
+        reuse.onClassDefinition(file.name(), false);
+        var listed = reuse.findOnClassPath(file.name()).orElse(null);
         if (listed != null && !Arrays.equals(listed, original)) {
             reuse.retire(); // The program has replaced a class of its class path.
         }
         var guarded = new GuardedClass(type, file, this, listed == null);
-        named.put(file.name(), guarded);
+        classesByName.put(file.name(), guarded);
         add(guarded);
     }
 
@@ -140,7 +140,7 @@ public final class ReusedLoader {
     private void add(GuardedClass guarded) {
         classes.add(guarded);
         if (!isFirstUse && (guarded.isGenerated || guarded.type.isHidden())) {
-            generated++;
+            generatedClassCount++;
         }
     }
 
@@ -167,7 +167,7 @@ public final class ReusedLoader {
     public static boolean reset(ClassLoader loader, List<Thread> threads) {
         var reused = of(loader);
         return reused != null
-                && reused.generated < MOST_GENERATED
+                && reused.generatedClassCount < MAX_GENERATED_CLASSES
                 && !reused.isHeldBy(threads)
                 && reused.reset();
     }
@@ -209,7 +209,8 @@ public final class ReusedLoader {
         }
         var monitors = Monitors.of(thread);
         boolean isQueued = state >= VirtualThread.BLOCKING && state <= VirtualThread.TIMED_WAIT;
-        return isQueued && monitors.wanted() == null
-                || locked.stream().anyMatch(it -> it == monitors.wanted() || monitors.owns(it));
+        return isQueued && monitors.awaitedMonitor() == null
+                || locked.stream()
+                        .anyMatch(it -> it == monitors.awaitedMonitor() || monitors.owns(it));
     }
 }

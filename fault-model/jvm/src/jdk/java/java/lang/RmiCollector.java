@@ -8,18 +8,18 @@ import jdk.internal.misc.InnocuousThread;
 /// keeps it from requesting real collections.
 public final class RmiCollector {
 
-    private static final String DAEMON = "sun.rmi.transport.GC";
+    private static final String DAEMON_CLASS = "sun.rmi.transport.GC";
 
     private RmiCollector() {}
 
-    @InPlaceOf(value = InnocuousThread.class, in = DAEMON, forPrograms = true)
+    @InPlaceOf(value = InnocuousThread.class, in = DAEMON_CLASS, forPrograms = true)
     public static Thread newSystemThread(String name, Runnable task) {
         return ProgramThreads.newSystemThread(name, task);
     }
 
     /// The time since the real JVM's last full collection would differ between runs. With 0, the
     /// daemon never requests one.
-    @InPlaceOf(type = DAEMON, forPrograms = true)
+    @InPlaceOf(type = DAEMON_CLASS, forPrograms = true)
     public static long maxObjectInspectionAge() {
         return 0;
     }

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 /// between two calls of [#find].
 public final class StuckThreads {
 
-    private static final String BUSY = "works on and on without waiting for anything";
+    private static final String BUSY_DESCRIPTION = "works on and on without waiting for anything";
 
     /// The pause count of each thread at the last check, by thread id.
-    private Map<Long, Integer> before = Map.of();
+    private Map<Long, Integer> previousPauseCounts = Map.of();
 
     /// Returns the threads that have not moved since the last call.
     ///
@@ -26,21 +26,21 @@ public final class StuckThreads {
         for (var thread : threads) {
             int pauses = ((VirtualThread) thread).faultlinePauses;
             now.put(thread.threadId(), pauses);
-            if (before.getOrDefault(thread.threadId(), -1) == pauses) {
-                var what = what(thread);
+            if (previousPauseCounts.getOrDefault(thread.threadId(), -1) == pauses) {
+                var what = describeStall(thread);
                 if (what != null) {
-                    found.put(thread.getName(), what + ", at " + line(thread));
+                    found.put(thread.getName(), what + ", at " + topApplicationFrame(thread));
                 }
             }
         }
-        before = now;
+        previousPauseCounts = now;
         return found;
     }
 
     /// Describes how a thread is stuck; null if its state is normal for an idle thread.
-    private static String what(Thread thread) {
+    private static String describeStall(Thread thread) {
         return switch (thread.getState()) {
-            case RUNNABLE -> BUSY;
+            case RUNNABLE -> BUSY_DESCRIPTION;
             case BLOCKED -> "waits for a monitor that another thread has";
             case WAITING ->
                     LockOwners.of(thread) instanceof Thread owner
@@ -54,14 +54,14 @@ public final class StuckThreads {
 
     /// Whether a frame is application code. JMX calls its beans through a JDK class in an unnamed
     /// module, which does not count.
-    public static boolean isOfProgram(StackTraceElement frame) {
+    public static boolean isApplicationFrame(StackTraceElement frame) {
         return frame.getModuleName() == null && !frame.getClassName().startsWith("sun.reflect.");
     }
 
     /// Returns the innermost frame of application code on a thread's stack.
-    public static String line(Thread thread) {
+    public static String topApplicationFrame(Thread thread) {
         return Stream.of(thread.getStackTrace())
-                .filter(StuckThreads::isOfProgram)
+                .filter(StuckThreads::isApplicationFrame)
                 .findFirst()
                 .map(StackTraceElement::toString)
                 .orElse("no line of its own");

@@ -22,16 +22,16 @@ import java.util.concurrent.locks.LockSupport;
 /// deadlocks (lock cycles), and hangs in which no thread can ever run again.
 public final class WaitGraph {
 
-    private final SortedMap<Long, VirtualThread> live = new TreeMap<>();
+    private final SortedMap<Long, VirtualThread> liveThreads = new TreeMap<>();
 
     /// The threads of cycles that have been reported.
-    private final Set<Long> deadlocked = new HashSet<>();
+    private final Set<Long> deadlockedThreadIds = new HashSet<>();
 
     /// A thread starts.
     @InPlaceOf(VirtualThread.class)
     public static void externalSubmitRunContinuationOrThrow(VirtualThread thread) {
         if (thread.scheduler instanceof SimulatedJvm jvm) {
-            jvm.waitGraph().live.put(thread.tid, thread);
+            jvm.waitGraph().liveThreads.put(thread.tid, thread);
             ProgramThreadNames.label(thread);
         }
         thread.externalSubmitRunContinuationOrThrow();
@@ -41,27 +41,31 @@ public final class WaitGraph {
     @InPlaceOf(VirtualThread.class)
     public static void afterDone(VirtualThread thread, boolean notifyContainer) {
         if (thread.scheduler instanceof SimulatedJvm jvm) {
-            jvm.waitGraph().live.remove(thread.tid);
+            jvm.waitGraph().liveThreads.remove(thread.tid);
             jvm.failures().forget(thread);
-            jvm.forget(thread.runContinuation);
+            jvm.onStepTerminated(thread.runContinuation);
         }
         thread.afterDone(notifyContainer);
     }
 
     /// The live threads, oldest first.
     public List<Thread> threads() {
-        return List.copyOf(live.values());
+        return List.copyOf(liveThreads.values());
     }
 
     /// What the oldest thread waits for, if every thread waits without a timeout for another thread
     /// of the program.
-    public Optional<String> hang() {
-        if (live.isEmpty() || !live.values().stream().allMatch(WaitGraph::needsAnotherThread)) {
+    public Optional<String> describeHang() {
+        if (liveThreads.isEmpty()
+                || !liveThreads.values().stream().allMatch(WaitGraph::needsAnotherThread)) {
             return Optional.empty();
         }
-        var first = live.firstEntry().getValue();
+        var first = liveThreads.firstEntry().getValue();
         return Optional.of(
-                "thread '" + first.getName() + "' waits forever at " + StuckThreads.line(first));
+                "thread '"
+                        + first.getName()
+                        + "' waits forever at "
+                        + StuckThreads.topApplicationFrame(first));
     }
 
     private static boolean needsAnotherThread(VirtualThread thread) {
@@ -80,9 +84,9 @@ public final class WaitGraph {
 
     /// The lock cycles that have formed since the last call. A wait with a timeout is part of none.
     public List<Deadlock> newDeadlocks() {
-        var owners = owners();
+        var owners = lockOwnersByWaiter();
         var found = new ArrayList<Deadlock>();
-        var visited = new HashSet<>(deadlocked);
+        var visited = new HashSet<>(deadlockedThreadIds);
         for (long start : owners.keySet()) {
             var path = new ArrayList<Long>();
             Long at = start;
@@ -92,7 +96,7 @@ public final class WaitGraph {
             }
             if (path.contains(at)) {
                 var cycle = path.subList(path.indexOf(at), path.size());
-                deadlocked.addAll(cycle);
+                deadlockedThreadIds.addAll(cycle);
                 found.add(describe(cycle));
             }
         }
@@ -100,22 +104,22 @@ public final class WaitGraph {
     }
 
     /// For each thread that waits for a lock, the owner of that lock if it waits for one, too.
-    private SortedMap<Long, Long> owners() {
-        var waiting = live.values().stream().filter(WaitGraph::waitsForLock).toList();
+    private SortedMap<Long, Long> lockOwnersByWaiter() {
+        var waiting = liveThreads.values().stream().filter(WaitGraph::waitsForLock).toList();
         var monitors = new HashMap<Long, Monitors>();
         if (waiting.size() > 1 && waiting.stream().anyMatch(WaitGraph::isBlocked)) {
             waiting.forEach(thread -> monitors.put(thread.tid, Monitors.of(thread)));
         }
         var holders =
                 monitors.entrySet().stream()
-                        .filter(it -> !it.getValue().owned().isEmpty())
+                        .filter(it -> !it.getValue().ownedMonitors().isEmpty())
                         .toList();
         var owners = new TreeMap<Long, Long>();
         for (var thread : waiting) {
             if (!isBlocked(thread)) {
                 owners.put(thread.tid, LockOwners.of(thread).tid);
             } else if (!monitors.isEmpty()) {
-                var wanted = monitors.get(thread.tid).wanted();
+                var wanted = monitors.get(thread.tid).awaitedMonitor();
                 holders.stream()
                         .filter(holder -> wanted != null && holder.getValue().owns(wanted))
                         .map(Map.Entry::getKey)
@@ -140,8 +144,8 @@ public final class WaitGraph {
         var names = new ArrayList<String>();
         var stacks = new ArrayList<String>();
         for (int i = 0; i < cycle.size(); i++) {
-            var thread = live.get(cycle.get(i));
-            var owner = live.get(cycle.get((i + 1) % cycle.size()));
+            var thread = liveThreads.get(cycle.get(i));
+            var owner = liveThreads.get(cycle.get((i + 1) % cycle.size()));
             names.add("'" + thread.getName() + "'");
             stacks.add(
                     "thread '%s' waits for a %s held by '%s'"

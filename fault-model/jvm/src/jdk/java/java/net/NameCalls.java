@@ -17,7 +17,7 @@ import java.util.List;
 /// unchanged above it.
 public final class NameCalls {
 
-    private static final String RESOLVER = "java.net.Inet4AddressImpl";
+    private static final String RESOLVER_CLASS = "java.net.Inet4AddressImpl";
     private static final String JNDI = "com.sun.jndi.dns.";
 
     private NameCalls() {}
@@ -36,7 +36,7 @@ public final class NameCalls {
     }
 
     /// `getaddrinfo`.
-    @InPlaceOf(type = RESOLVER, forPrograms = true)
+    @InPlaceOf(type = RESOLVER_CLASS, forPrograms = true)
     public static InetAddress[] lookupAllHostAddr(Object resolver, String name)
             throws UnknownHostException {
         var found = new ArrayList<InetAddress>();
@@ -57,7 +57,7 @@ public final class NameCalls {
     private static int[] query(String name) throws UnknownHostException {
         boolean isLocal =
                 name.equalsIgnoreCase("localhost") || name.equalsIgnoreCase(platform().hostName());
-        if (!isLocal && !dnsAnswers()) {
+        if (!isLocal && !awaitDnsResponse()) {
             throw new UnknownHostException(name + ": Temporary failure in name resolution");
         }
         var sockets = platform().sockets();
@@ -66,7 +66,7 @@ public final class NameCalls {
             return aliased;
         }
         int host = sockets.lookup(name);
-        if (host == Sockets.UNKNOWN) {
+        if (host == Sockets.UNKNOWN_HOST) {
             ProgramThreads.outside(() -> {
                 sockets.unresolved(name);
                 return null;
@@ -77,9 +77,9 @@ public final class NameCalls {
     }
 
     /// Waits for a DNS query, and returns whether it has succeeded.
-    private static boolean dnsAnswers() {
+    private static boolean awaitDnsResponse() {
         var sockets = platform().sockets();
-        BlockingCall.take(ProgramThreads.outside(sockets::beginQuery));
+        BlockingCall.blockFor(ProgramThreads.outside(sockets::beginQuery));
         return ProgramThreads.outside(sockets::endQuery);
     }
 
@@ -99,7 +99,9 @@ public final class NameCalls {
         var sockets = platform().sockets();
         boolean isLocal = Address.isLoopback(host) || host == sockets.address();
         var name =
-                isLocal || dnsAnswers() ? ProgramThreads.outside(() -> sockets.name(host)) : null;
+                isLocal || awaitDnsResponse()
+                        ? ProgramThreads.outside(() -> sockets.name(host))
+                        : null;
         if (name == null) {
             throw new UnknownHostException();
         }

@@ -18,7 +18,7 @@ public final class MappedWrites {
         if (disk == null) {
             MappedMemoryUtils.force0(file, address, length);
         } else {
-            disk.forceMemory(address, length);
+            disk.msync(address, length);
         }
     }
 }

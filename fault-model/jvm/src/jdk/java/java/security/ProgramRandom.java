@@ -46,7 +46,7 @@ public final class ProgramRandom {
             return false;
         }
         for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) (jvm.chance() >>> Integer.SIZE);
+            bytes[i] = (byte) (jvm.randomLong() >>> Integer.SIZE);
         }
         return true;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Calls {
 
     private static final int RADIX = 36;
-    private static final int STARTS = RADIX * RADIX * RADIX * RADIX;
-    private static final AtomicInteger COUNT = new AtomicInteger();
+    private static final int INCARNATION_ID_BOUND = RADIX * RADIX * RADIX * RADIX;
+    private static final AtomicInteger CALL_COUNTER = new AtomicInteger();
 
     private Calls() {}
 
@@ -24,7 +24,7 @@ public final class Calls {
     ///   effect, unless it throws [RefusedException]
     /// @return whether the service has responded
     public static boolean make(String what, Callable<String> call) throws InterruptedException {
-        int number = COUNT.incrementAndGet();
+        int number = CALL_COUNTER.incrementAndGet();
         System.out.println("call " + number + ": " + what);
         try {
             var result = call.call();
@@ -43,7 +43,8 @@ public final class Calls {
 
     /// Returns a name for this incarnation of the client, to keep its written values unique.
     static String newName() {
-        var start = Integer.toString(ThreadLocalRandom.current().nextInt(STARTS), RADIX);
+        var start =
+                Integer.toString(ThreadLocalRandom.current().nextInt(INCARNATION_ID_BOUND), RADIX);
         try {
             return InetAddress.getLocalHost().getHostName() + "-" + start;
         } catch (UnknownHostException e) {

@@ -9,7 +9,7 @@ import java.util.List;
 /// acknowledged entries are present.
 public final class Entries {
 
-    private static final Duration RETRY = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
     private Entries() {}
 
@@ -67,7 +67,7 @@ public final class Entries {
         try {
             while (!Calls.make(
                     "list entries " + server, () -> String.join(" ", read.read(server)))) {
-                Thread.sleep(RETRY);
+                Thread.sleep(RETRY_DELAY);
             }
         } catch (InterruptedException e) {
             // The interrupt asks this thread to end.

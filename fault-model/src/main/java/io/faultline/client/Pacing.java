@@ -19,11 +19,11 @@ public final class Pacing {
     public static void sleep(Duration pause) throws InterruptedException {
         var profile = System.getProperty(PROFILE);
         Thread.sleep(
-                profile == null ? pause : stretched(pause, profile, System.currentTimeMillis()));
+                profile == null ? pause : scalePause(pause, profile, System.currentTimeMillis()));
     }
 
     /// The time in which the pause elapses on a clock that runs at the rates of the profile.
-    static Duration stretched(Duration pause, String profile, long now) {
+    static Duration scalePause(Duration pause, String profile, long now) {
         var words = profile.split(" ");
         double left = pause.toNanos() / NANOS_PER_MILLI;
         double waited = 0;

@@ -126,9 +126,11 @@ public record Protocol(
                         parts.add(context -> context.add(context.controller(name, node))));
         parts.addAll(recovery.strategy().parts());
         dependencies.ifPresent(parts::add);
-        migration.map(it -> it.over(recovery.spread())).ifPresent(parts::add);
+        migration.map(it -> it.asPart(recovery.spread())).ifPresent(parts::add);
         lockstep.ifPresent(parts::add);
-        prediction.map(it -> it.taking(recovery.phases().redistributing())).ifPresent(parts::add);
+        prediction
+                .map(it -> it.withDefaultMoveTime(recovery.phases().redistributing()))
+                .ifPresent(parts::add);
         jobs.ifPresent(parts::add);
         members.ifPresent(parts::add);
         healthChecks.ifPresent(parts::add);

@@ -73,13 +73,13 @@ public final class RecordCopier {
             }
             arguments[at] = changes[i + 1];
         }
-        return of(type, arguments);
+        return construct(type, arguments);
     }
 
     /// Creates a record through its canonical constructor.
     ///
     /// @param arguments all components
-    public static <R> R of(Class<R> type, Object... arguments) {
+    public static <R> R construct(Class<R> type, Object... arguments) {
         try {
             return type.cast(SHAPES.get(type).constructor.newInstance(arguments));
         } catch (InvocationTargetException e) {

@@ -38,7 +38,7 @@ public final class RegexLiteral {
     /// Returns a predicate that matches by regular expression if `wanted` is one, else by equality.
     ///
     /// @throws IllegalArgumentException if the expression is invalid
-    public static Predicate<String> meant(String wanted) {
+    public static Predicate<String> predicateFor(String wanted) {
         return in(wanted).<Predicate<String>>map(it -> it::matches).orElse(wanted::equals);
     }
 

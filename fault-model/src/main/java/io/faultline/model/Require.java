@@ -34,7 +34,7 @@ public final class Require {
     /// Requires a non-empty list.
     ///
     /// @param whose the name of the setting or kind that needs the elements
-    public static void some(String whose, String what, List<?> things) {
+    public static void notEmpty(String whose, String what, List<?> things) {
         if (things.isEmpty()) {
             throw new IllegalArgumentException(whose + " must list one or more " + what);
         }

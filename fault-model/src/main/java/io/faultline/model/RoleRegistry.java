@@ -4,5 +4,5 @@ package io.faultline.model;
 public interface RoleRegistry {
 
     /// Whether the named program has the role now.
-    boolean isPlayed(String role, String program);
+    boolean hasRole(String role, String program);
 }

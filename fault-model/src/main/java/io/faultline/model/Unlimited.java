@@ -14,5 +14,5 @@ import java.lang.annotation.Target;
 public @interface Unlimited {
 
     /// The word in scenario files.
-    String WORD = "unlimited";
+    String KEYWORD = "unlimited";
 }

@@ -41,19 +41,19 @@ public record VectorClock(SortedMap<String, Long> counts) {
 
     /// Whether this clock's event happened before the other's.
     public boolean isBefore(VectorClock other) {
-        return !equals(other) && other.knows(this);
+        return !equals(other) && other.includes(this);
     }
 
     /// Whether neither event happened before the other.
     public boolean isConcurrentWith(VectorClock other) {
-        return !knows(other) && !other.knows(this);
+        return !includes(other) && !other.includes(this);
     }
 
-    private boolean knows(VectorClock other) {
-        return other.counts.entrySet().stream().allMatch(this::knows);
+    private boolean includes(VectorClock other) {
+        return other.counts.entrySet().stream().allMatch(this::includes);
     }
 
-    private boolean knows(Map.Entry<String, Long> event) {
+    private boolean includes(Map.Entry<String, Long> event) {
         return counts.getOrDefault(event.getKey(), 0L) >= event.getValue();
     }
 }

@@ -110,7 +110,7 @@ public final class World implements PartContext {
                 .ifPresent(buckets -> {
                     var spread = protocol.recovery().spread();
                     var map = new BucketMap(topology, spread, 0);
-                    Keeper.settle(partitions, map::of, buckets.lag());
+                    Keeper.settle(partitions, map::bucketsInvolving, buckets.lag());
                 });
         controllers().forEach(controller -> controller.meet(partitions()));
         introductions.forEach(introduction -> introduction.accept(partitions()));
@@ -313,7 +313,7 @@ public final class World implements PartContext {
     /// Whether the program of a node plays a role that the scenario describes.
     public boolean plays(Node node, String role) {
         return shared.get(RoleRegistry.class) instanceof RoleRegistry cast
-                && cast.isPlayed(role, node.id().name());
+                && cast.hasRole(role, node.id().name());
     }
 
     /// Who looks after a node and its peers, if nodes do so by themselves.

@@ -20,7 +20,7 @@ class PacingTest {
         "4000, 100, 100"
     })
     void aPauseElapsesAtTheCurrentRate(long now, long pause, long expected) {
-        assertThat(Pacing.stretched(Duration.ofMillis(pause), "1000 0.0 3000 5.0 3500", now))
+        assertThat(Pacing.scalePause(Duration.ofMillis(pause), "1000 0.0 3000 5.0 3500", now))
                 .isEqualTo(Duration.ofMillis(expected));
     }
 }

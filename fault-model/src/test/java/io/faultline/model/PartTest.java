@@ -40,12 +40,12 @@ class PartTest {
 
     @Entity
     static class Watchdog extends Actor implements StatusListener {
-        private final Duration after;
+        private final Duration restartDelay;
         private List<Partition> partitions = List.of();
 
-        Watchdog(Node host, Duration after) {
+        Watchdog(Node host, Duration restartDelay) {
             super("watchdog", host);
-            this.after = after;
+            this.restartDelay = restartDelay;
         }
 
         @NonEvent
@@ -57,7 +57,7 @@ class PartTest {
         public void statusChanged(Change change) {
             if (change.to() == PartitionStatus.FAILED) {
                 int turn = Turn.TIMER.of(change.partition());
-                timer(after.toNanos(), turn, () -> this.restart(change.partition()));
+                timer(restartDelay.toNanos(), turn, () -> this.restart(change.partition()));
             }
         }
 

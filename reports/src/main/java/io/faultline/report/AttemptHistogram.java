@@ -33,10 +33,10 @@ public record AttemptHistogram(
 
     private static final int WIDTH = 760;
     private static final int HEIGHT = 110;
-    private static final int LINE = 14;
+    private static final int LINE_HEIGHT = 14;
     private static final int MARGIN = 30;
     private static final int BINS_PER_DECADE = 10;
-    private static final int MOST_DEPENDENCIES = 12;
+    private static final int MAX_DEPENDENCIES = 12;
     private static final long MICROSECOND = 1000;
 
     /// Writes a histogram for each dependency that has measurements; nothing if none has.
@@ -59,11 +59,11 @@ public record AttemptHistogram(
             return;
         }
         HtmlReport.section("attempts", "Latency by dependency", html);
-        dependencies.stream().limit(MOST_DEPENDENCIES).forEach(it -> it.write(html));
-        if (dependencies.size() > MOST_DEPENDENCIES) {
+        dependencies.stream().limit(MAX_DEPENDENCIES).forEach(it -> it.write(html));
+        if (dependencies.size() > MAX_DEPENDENCIES) {
             html.write(
                     "<p class=\"note\">%s omitted.</p>\n",
-                    Quantity.count(dependencies.size() - MOST_DEPENDENCIES, "further histogram"));
+                    Quantity.count(dependencies.size() - MAX_DEPENDENCIES, "further histogram"));
         }
     }
 
@@ -116,7 +116,7 @@ public record AttemptHistogram(
         DoubleToLongFunction x =
                 decades ->
                         MARGIN + Math.round((decades - low) / (high - low) * (WIDTH - 2 * MARGIN));
-        int bottom = markers.size() * LINE + HEIGHT;
+        int bottom = markers.size() * LINE_HEIGHT + HEIGHT;
         html.write("<figure class=\"card\"><figcaption><h3>%s</h3>", title);
         html.write(
                 "<p class=\"look\">%s. Solid bars are answered attempts, hatched bars abandoned"
@@ -125,7 +125,7 @@ public record AttemptHistogram(
         html.write(
                 "</figcaption><div class=\"scroll\" tabindex=\"0\"><svg width=\"%s\" height=\"%s\""
                         + " font-size=\"12\" role=\"img\" aria-label=\"Histogram of %s\">",
-                WIDTH, bottom + 2 * LINE, title);
+                WIDTH, bottom + 2 * LINE_HEIGHT, title);
         for (int decade = low; decade <= high; decade++) {
             long left = x.applyAsLong(decade);
             html.write(
@@ -133,7 +133,7 @@ public record AttemptHistogram(
                     left, left, bottom - HEIGHT, bottom + 3);
             html.write(
                     "<text class=\"f-muted\" x=\"%s\" y=\"%s\" text-anchor=\"middle\">%s</text>",
-                    left, bottom + LINE + 3, label(decade));
+                    left, bottom + LINE_HEIGHT + 3, label(decade));
         }
         writeBars(x, bottom, html);
         writeMarkers(x, bottom, html);
@@ -197,7 +197,7 @@ public record AttemptHistogram(
                     "<line class=\"s-bad\" stroke-dasharray=\"4 3\" x1=\"%s\" x2=\"%s\" y1=\"%s\""
                             + " y2=\"%s\"/>",
                     left, left, y, bottom);
-            y += LINE;
+            y += LINE_HEIGHT;
             html.write(
                     "<text class=\"f-bad\" x=\"%s\" y=\"%s\" text-anchor=\"%s\">%s %s</text>",
                     left + (isRight ? -4 : 4),

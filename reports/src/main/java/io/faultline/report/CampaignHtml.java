@@ -39,7 +39,7 @@ public final class CampaignHtml {
     public static String page(String title, Optional<String> howFar, Consumer<Html> main) {
         return howFar.isEmpty()
                 ? page(title, main)
-                : Html.unfinished(
+                : Html.inProgressPage(
                         title + " – Faultline",
                         Html.resource("report.css") + Html.resource("campaign.css"),
                         List.of(Html.resource("campaign.js")),
@@ -50,17 +50,22 @@ public final class CampaignHtml {
     ///
     /// @param tone `held`, `violated`, `inconclusive` or `neutral`
     /// @param mark a symbol for the tone, hidden from screen readers
-    /// @param about the kind of report
-    /// @param word the result
+    /// @param reportKind the kind of report
+    /// @param resultLabel the result
     /// @param name the subject of the report
     /// @param sentence an explanation of the result
     public record Banner(
-            String tone, char mark, String about, String word, String name, String sentence) {
+            String tone,
+            char mark,
+            String reportKind,
+            String resultLabel,
+            String name,
+            String sentence) {
 
         /// The banner of a campaign in progress.
         ///
         /// @param howFar the progress
-        public static Banner unfinished(String about, String name, String howFar) {
+        public static Banner inProgress(String about, String name, String howFar) {
             return new Banner(
                     "neutral",
                     '…',
@@ -75,9 +80,9 @@ public final class CampaignHtml {
             html.raw("<header class=\"banner " + tone + "\">\n");
             html.raw("<div class=\"mark\" aria-hidden=\"true\">" + mark + "</div>");
             html.raw("<div><p class=\"kicker\">Faultline · ");
-            html.text(about);
+            html.text(reportKind);
             html.raw("</p>\n<h1><span class=\"word\">");
-            html.text(word);
+            html.text(resultLabel);
             html.raw("</span> ");
             html.text(name);
             html.raw("</h1>\n");
@@ -98,7 +103,7 @@ public final class CampaignHtml {
     }
 
     /// Writes a list of short facts, one per line.
-    public static void facts(SequencedMap<String, String> facts, Html html) {
+    public static void writeFacts(SequencedMap<String, String> facts, Html html) {
         html.raw("<dl class=\"facts\">");
         facts.forEach((name, value) -> {
             html.raw("<div class=\"wide\">");
@@ -110,14 +115,14 @@ public final class CampaignHtml {
     }
 
     /// Writes the cluster diagram of a system that has not run yet.
-    public static void cluster(ClusterMap map, Html html) {
+    public static void writeClusterDiagram(ClusterMap map, Html html) {
         new ClusterCard(map, new TimestampFormat(false)).write(html);
     }
 
     /// Writes a collapsed list of metric definitions.
     ///
     /// @param figures metric names, with or without statistics and tags
-    public static void meanings(Collection<String> figures, Html html) {
+    public static void writeDefinitions(Collection<String> figures, Html html) {
         var keys = figures.stream().map(name -> name.replaceFirst("[{ ].*", "")).toList();
         var metrics = Metric.all().stream().filter(it -> keys.contains(it.key())).toList();
         if (!metrics.isEmpty()) {
@@ -126,14 +131,14 @@ public final class CampaignHtml {
                 html.raw("<dt><code>");
                 html.text(metric.key());
                 html.raw("</code></dt>");
-                html.element("dd", Html.capital(metric.description()) + ".");
+                html.element("dd", Html.capitalise(metric.description()) + ".");
             }
             html.raw("</dl></details>\n");
         }
     }
 
     /// Writes a section heading.
-    public static void section(String title, Html html) {
+    public static void writeSectionHeading(String title, Html html) {
         html.element("h2", title);
         html.raw("\n");
     }
@@ -141,25 +146,25 @@ public final class CampaignHtml {
     /// Writes a command with a copy button.
     ///
     /// @param what a one-word label
-    public static void command(String what, String command, Html html) {
+    public static void writeCommand(String what, String command, Html html) {
         html.raw("<div class=\"command\">");
         html.write("<span class=\"what\">%s</span>", what);
         html.element("code", command);
-        copy(what, html);
+        writeCopyButton(what, html);
         html.raw("</div>\n");
     }
 
     /// Writes a multi-line text with a copy button.
     ///
     /// @param what the label of the text
-    public static void text(String what, String text, Html html) {
+    public static void writeCopyableText(String what, String text, Html html) {
         html.raw("<div class=\"text\">");
         html.element("pre", text);
-        copy(what, html);
+        writeCopyButton(what, html);
         html.raw("</div>\n");
     }
 
-    private static void copy(String what, Html html) {
+    private static void writeCopyButton(String what, Html html) {
         html.raw("<button type=\"button\" data-copy hidden aria-label=\"Copy: ");
         html.text(what);
         html.raw("\">Copy</button>");
@@ -168,7 +173,7 @@ public final class CampaignHtml {
     /// The CSS class of a heat map cell: the larger the fraction, the darker the cell.
     ///
     /// @param share in [0, 1]
-    public static String shade(double share) {
+    public static String shadeClass(double share) {
         return "h-" + Math.clamp(1 + (int) (share * SHADES), 1, SHADES);
     }
 
@@ -191,7 +196,7 @@ public final class CampaignHtml {
     /// Writes a bar that fills a fraction of its cell.
     ///
     /// @param share in [0, 1]
-    public static void bar(double share, Html html) {
+    public static void writeBar(double share, Html html) {
         html.raw("<svg viewBox=\"0 0 1000 10\" preserveAspectRatio=\"none\" aria-hidden=\"true\">");
         html.raw("<rect class=\"f-curve-4\" height=\"10\" width=\"");
         html.raw(Math.round(1000 * share) + "\"/></svg>");

@@ -26,12 +26,12 @@ import java.util.TreeSet;
 /// Unknown values are empty cells. Times are in seconds.
 public record DetectorTable() implements Report {
 
-    private static final String ALL = "all";
-    private static final String IN_CHARGE = "in-charge";
+    private static final String ALL_SHARDS_LABEL = "all";
+    private static final String ACTIVE_CONTROLLER_LABEL = "in-charge";
     private static final double SECOND = 1e9;
 
     /// The kinds of message that failure detection sends.
-    private static final Set<MessageKind> MESSAGES =
+    private static final Set<MessageKind> DETECTOR_MESSAGE_KINDS =
             EnumSet.of(
                     MessageKind.HEARTBEAT,
                     MessageKind.TESTIMONY,
@@ -40,7 +40,7 @@ public record DetectorTable() implements Report {
                     MessageKind.MEASURE_AFRESH,
                     MessageKind.MEMBERSHIP);
 
-    private static final String HEAD =
+    private static final String CSV_HEADER =
             String.join(
                     ",",
                     "controller",
@@ -67,8 +67,8 @@ public record DetectorTable() implements Report {
     private static String of(Result result) {
         long end = result.outcome().clock().nanos();
         var rows = new ArrayList<String>();
-        rows.add(HEAD);
-        rows.addAll(rows(IN_CHARGE, result.reading(), end));
+        rows.add(CSV_HEADER);
+        rows.addAll(rows(ACTIVE_CONTROLLER_LABEL, result.reading(), end));
         var handlers = new TreeSet<String>();
         result.trace().all(HandlerPlaced.class).forEach(placed -> handlers.add(placed.handler()));
         for (var handler : handlers) {
@@ -81,50 +81,54 @@ public record DetectorTable() implements Report {
         var rows = new ArrayList<String>();
         var pairs = DetectorQuality.of(trace, end);
         pairs.forEach((partition, quality) -> {
-            if (quality.hasChanged()) {
+            if (quality.hasFaultOrSuspicion()) {
                 rows.add(row(controller, partition.toString(), quality, ""));
             }
         });
-        boolean isCounted = controller.equals(IN_CHARGE);
+        boolean isCounted = controller.equals(ACTIVE_CONTROLLER_LABEL);
         rows.add(
                 row(
                         controller,
-                        ALL,
+                        ALL_SHARDS_LABEL,
                         DetectorQuality.merge(pairs.values()),
-                        isCounted ? Long.toString(messages(trace)) : ""));
+                        isCounted ? Long.toString(messageCount(trace)) : ""));
         return rows;
     }
 
-    private static long messages(Trace trace) {
-        return trace.all(MessageDelivered.class).filter(it -> isItsOwn(it.message())).count()
-                + trace.all(MessageDropped.class).filter(it -> isItsOwn(it.message())).count();
+    private static long messageCount(Trace trace) {
+        return trace.all(MessageDelivered.class)
+                        .filter(it -> isDetectorMessage(it.message()))
+                        .count()
+                + trace.all(MessageDropped.class)
+                        .filter(it -> isDetectorMessage(it.message()))
+                        .count();
     }
 
-    private static boolean isItsOwn(MessageKind kind) {
-        return MESSAGES.contains(kind);
+    private static boolean isDetectorMessage(MessageKind kind) {
+        return DETECTOR_MESSAGE_KINDS.contains(kind);
     }
 
     private static String row(
             String controller, String partition, DetectorQuality quality, String messages) {
-        var detection = quality.detection();
-        double up = quality.up();
-        int begun = quality.begun();
-        var rate = quality.rate();
+        var detection = quality.detectionTimes();
+        double up = quality.uptimeNanos();
+        int begun = quality.falseSuspicionCount();
+        var rate = quality.mistakeRate();
         return String.join(
                 ",",
                 controller,
                 partition,
                 seconds(up),
-                Long.toString(detection.count() + detection.cut()),
+                Long.toString(detection.completeCount() + detection.cut()),
                 Long.toString(detection.cut()),
                 seconds(detection.mean()),
                 seconds(detection.percentile(50)),
                 seconds(detection.percentile(99)),
                 Integer.toString(begun),
-                rate.isEmpty() ? "" : number(rate.aDay()),
-                rate.isEmpty() ? "" : number(rate.mostADay()),
+                rate.isEmpty() ? "" : number(rate.perDay()),
+                rate.isEmpty() ? "" : number(rate.upperBoundPerDay()),
                 begun == 0 ? "" : seconds(up / begun),
-                seconds(quality.mistakes().mean()),
+                seconds(quality.mistakeDurations().mean()),
                 up == 0 ? "" : String.format(Locale.ROOT, "%.6f", quality.accuracy()),
                 messages);
     }

@@ -26,13 +26,13 @@ import java.util.Map;
 /// name once, and lines are assembled from the cached bytes and their numbers.
 final class EventLines {
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     /// The maximum length of a `long` in decimal.
-    private static final int NUMBER = 20;
+    private static final int MAX_NUMBER_LENGTH = 20;
 
     /// The capacity of the name cache. Further names are encoded each time.
-    private static final int MOST_NAMES = 1 << 18;
+    private static final int MAX_CACHED_NAMES = 1 << 18;
 
     private static final byte[] INDEX = ascii("{\"i\":");
     private static final byte[] TIME = ascii(",\"t\":");
@@ -44,8 +44,8 @@ final class EventLines {
     private static final byte[] COMMA = ascii(",");
 
     private final OutputStream out;
-    private final byte[] buffer = new byte[BUFFER];
-    private int filled;
+    private final byte[] buffer = new byte[BUFFER_SIZE];
+    private int bufferedBytes;
 
     private final ByteArrayOutputStream encoded;
     private final JsonGenerator json;
@@ -80,13 +80,13 @@ final class EventLines {
         try (var json = Json.compact(encoded)) {
             var lines = new EventLines(out, encoded, json);
             for (int i = 0; i < trace.size(); i++) {
-                lines.line(trace.get(i));
+                lines.writeLine(trace.get(i));
             }
             lines.flush();
         }
     }
 
-    private void line(Trace.Entry entry) throws IOException {
+    private void writeLine(Trace.Entry entry) throws IOException {
         put(INDEX);
         put(entry.index());
         put(TIME);
@@ -94,8 +94,8 @@ final class EventLines {
         put(AT);
         put(ascii(entry.time().toString()));
         put(ACTOR);
-        put(name(entry.actor()));
-        observation(entry.what());
+        put(encodedName(entry.actor()));
+        writeObservation(entry.what());
         if (entry.cause() == Trace.NO_CAUSE) {
             put(NO_CAUSE);
         } else {
@@ -105,7 +105,7 @@ final class EventLines {
         put(END);
     }
 
-    private void observation(Object what) throws IOException {
+    private void writeObservation(Object what) throws IOException {
         var shape = shapes.get(what.getClass());
         if (shape == null) {
             shape = new Shape(what.getClass());
@@ -121,14 +121,14 @@ final class EventLines {
                 }
                 isFirst = false;
                 put(shape.keys[i]);
-                value(value);
+                writeValue(value);
             }
         }
     }
 
-    private void value(Object value) throws IOException {
+    private void writeValue(Object value) throws IOException {
         if (value instanceof PartitionId || value instanceof NodeId || value instanceof Enum) {
-            put(name(value));
+            put(encodedName(value));
         } else if (value instanceof Duration span) {
             put(span.toNanos());
         } else if (value instanceof SimTime time) {
@@ -140,11 +140,11 @@ final class EventLines {
         }
     }
 
-    private byte[] name(Object name) {
+    private byte[] encodedName(Object name) {
         var known = names.get(name);
         if (known == null) {
             known = encode(name);
-            if (names.size() < MOST_NAMES) {
+            if (names.size() < MAX_CACHED_NAMES) {
                 names.put(name, known);
             }
         }
@@ -163,27 +163,27 @@ final class EventLines {
     }
 
     private void put(long number) throws IOException {
-        if (filled > BUFFER - NUMBER) {
+        if (bufferedBytes > BUFFER_SIZE - MAX_NUMBER_LENGTH) {
             flush();
         }
-        filled = NumberOutput.outputLong(number, buffer, filled);
+        bufferedBytes = NumberOutput.outputLong(number, buffer, bufferedBytes);
     }
 
     private void put(byte[] bytes) throws IOException {
-        if (bytes.length > BUFFER - filled) {
+        if (bytes.length > BUFFER_SIZE - bufferedBytes) {
             flush();
         }
-        if (bytes.length > BUFFER) {
+        if (bytes.length > BUFFER_SIZE) {
             out.write(bytes);
         } else {
-            System.arraycopy(bytes, 0, buffer, filled, bytes.length);
-            filled += bytes.length;
+            System.arraycopy(bytes, 0, buffer, bufferedBytes, bytes.length);
+            bufferedBytes += bytes.length;
         }
     }
 
     private void flush() throws IOException {
-        out.write(buffer, 0, filled);
-        filled = 0;
+        out.write(buffer, 0, bufferedBytes);
+        bufferedBytes = 0;
     }
 
     private static byte[] ascii(String text) {

@@ -61,9 +61,9 @@ public record HtmlReport() implements Report {
                 Html.resource("report.css") + Html.resource("timeline.css") + UPlot.style(),
                 List.of(
                         UPlot.script(),
-                        SynchronizedTimelines.scriptOfOne(),
+                        SynchronizedTimelines.singleRunScript(),
                         Html.resource("report.js")),
-                Optional.of(TimelineData.data(result, cluster)),
+                Optional.of(TimelineData.toJson(result, cluster)),
                 html -> fill(result, cluster, html));
     }
 
@@ -95,7 +95,7 @@ public record HtmlReport() implements Report {
     }
 
     private static TimestampFormat times(Result result) {
-        return TimestampFormat.until(result.outcome().clock());
+        return TimestampFormat.forRunEndingAt(result.outcome().clock());
     }
 
     static void banner(Result result, Html html) {
@@ -107,7 +107,7 @@ public record HtmlReport() implements Report {
         html.raw("<div><p class=\"kicker\">Faultline · run report</p>\n");
         html.write(
                 "<h1><span class=\"word\">%s</span> %s</h1>\n",
-                Html.capital(answer), result.scenario());
+                Html.capitalise(answer), result.scenario());
         result.reason()
                 .ifPresentOrElse(
                         reason -> reason(reason, times, html),
@@ -141,20 +141,20 @@ public record HtmlReport() implements Report {
                 "<p class=\"why\"><b>%s</b> <code>%s</code>. %s</p>\n",
                 reason.answer() == Answer.VIOLATED ? "Violated:" : "Inconclusive:",
                 reason.name(),
-                Html.stopped(times.in(Html.capital(reason.remark()))));
+                Html.withFullStop(times.in(Html.capitalise(reason.remark()))));
     }
 
     private static void found(String what, String sentence, TimestampFormat times, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> %s <a href=\"#found\">Findings</a></p>\n",
-                what, Html.stopped(times.in(Html.capital(sentence))));
+                what, Html.withFullStop(times.in(Html.capitalise(sentence))));
     }
 
     static void facts(Result result, Html html) {
         var outcome = result.outcome();
         var facts = new LinkedHashMap<String, String>();
         facts.put("Seed", Long.toString(result.seed()));
-        facts.put("Virtual time", times(result).of(outcome.clock()));
+        facts.put("Virtual time", times(result).format(outcome.clock()));
         facts.put("Events", Quantity.count(outcome.events()));
         facts.put("Observations", Quantity.count(result.trace().size()));
         facts.put("Exit code", Integer.toString(result.verdict().exitCode()));
@@ -192,7 +192,7 @@ public record HtmlReport() implements Report {
         for (var note : result.verdict().notes()) {
             html.write(
                     "<p class=\"note\"><b>%s:</b> %s.</p>\n",
-                    Html.capital(note.topic()), note.text());
+                    Html.capitalise(note.topic()), note.text());
         }
     }
 
@@ -201,15 +201,15 @@ public record HtmlReport() implements Report {
         var times = times(result);
         var table =
                 html.table("judgements", judgements)
-                        .text("Result", "Expectation", "Concern", "Finding");
-        table.rows(judgement -> {
+                        .textColumns("Result", "Expectation", "Concern", "Finding");
+        table.writeRows(judgement -> {
             var answer = Kind.name(judgement.answer());
             html.write(
                     "<td><span class=\"badge %s\">%s %s</span></td><td>",
                     answer, judgement.answer().mark(), answer);
             meaning.write(judgement.check(), html);
             html.write("</td><td>%s</td>", Kind.name(judgement.concern()));
-            html.element("td", times.in(Html.capital(judgement.remark())));
+            html.element("td", times.in(Html.capitalise(judgement.remark())));
         });
         html.raw("\n");
     }
@@ -271,13 +271,13 @@ public record HtmlReport() implements Report {
         html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
         new TermDefinitions(result.definitions()).write(found.name(), html);
         html.raw("</h3>\n");
-        html.element("p", Html.stopped(times(result).in(Html.capital(found.sentence()))));
+        html.element("p", Html.withFullStop(times(result).in(Html.capitalise(found.sentence()))));
     }
 
     /// How a scenario speaks of what was found.
     private static void speaking(UnexpectedFinding found, Html html) {
         html.raw("<p class=\"speak\">");
-        found.asks().ifPresent(line -> html.write("To fail on it: <code>%s</code> ", line));
+        found.yamlToForbid().ifPresent(line -> html.write("To fail on it: <code>%s</code> ", line));
         html.write(
                 "To accept it: <code>%s</code> under <code>expect</code></p>\n", found.accepts());
     }
@@ -316,7 +316,7 @@ public record HtmlReport() implements Report {
         var inShort = certificate.inShort(result.reading());
         if (!inShort.isEmpty()) {
             html.raw("<ul>");
-            inShort.forEach(line -> html.element("li", Html.capital(line)));
+            inShort.forEach(line -> html.element("li", Html.capitalise(line)));
             html.raw("</ul>\n");
         }
         if (!facts.isEmpty()) {
@@ -335,17 +335,22 @@ public record HtmlReport() implements Report {
 
     private static void facts(List<Fact> facts, Result result, Html html) {
         var table =
-                html.table("numbers", facts).numbers("Time", "Entry").text("Fact", "Observation");
-        table.rows(fact -> {
+                html.table("numbers", facts)
+                        .numberColumns("Time", "Entry")
+                        .textColumns("Fact", "Observation");
+        table.writeRows(fact -> {
             var entry = result.trace().get(fact.entry());
-            html.number("Time", times(result).of(entry.time()));
+            html.numberCell("Time", times(result).format(entry.time()));
             html.write(
                     "<td class=\"number\" data-column=\"Entry\"><span"
                             + " data-event=\"%s\">%s</span></td><td>%s</td><td>%s</td>",
                     fact.entry(),
                     Quantity.count(fact.entry()),
-                    Html.capital(fact.text()),
-                    Narration.of(entry.what()).map(Narration::text).map(Html::capital).orElse("–"));
+                    Html.capitalise(fact.text()),
+                    Narration.of(entry.what())
+                            .map(Narration::text)
+                            .map(Html::capitalise)
+                            .orElse("–"));
         });
         html.raw("\n");
     }
@@ -386,13 +391,15 @@ public record HtmlReport() implements Report {
         }
         html.raw("<div class=\"card\" id=\"alerts\"><h3>Monitor alerts</h3>");
         var table =
-                html.table("numbers", alerts).text("Alert", "Reading").numbers("Raised", "Cleared");
-        table.rows(alert -> {
+                html.table("numbers", alerts)
+                        .textColumns("Alert", "Reading")
+                        .numberColumns("Raised", "Cleared");
+        table.writeRows(alert -> {
             html.write(
                     "<td><code>%s</code></td><td>%s</td>",
                     Kind.name(alert.rule()), alert.reading());
-            html.number("Raised", times.of(alert.from()));
-            html.number("Cleared", alert.until().map(times::of).orElse("–"));
+            html.numberCell("Raised", times.format(alert.from()));
+            html.numberCell("Cleared", alert.until().map(times::format).orElse("–"));
         });
         html.raw("</div>\n");
     }
@@ -433,7 +440,7 @@ public record HtmlReport() implements Report {
         html.write(
                 "<span id=\"shown\" role=\"status\">%s%s</span></div>\n",
                 Quantity.count(all, "event"), left == 0 ? "" : ", " + MAX_EVENTS + " shown");
-        var rows = Html.part();
+        var rows = Html.fragment();
         first.forEach(entry -> row(entry, times(result), rows));
         if (left > 0) {
             rows.write(
@@ -442,8 +449,11 @@ public record HtmlReport() implements Report {
                     Quantity.count(left, "event"), left == 1 ? "is" : "are");
         }
         last.forEach(entry -> row(entry, times(result), rows));
-        var table = html.table("events", List.of(rows.toString())).tall("events").numbers("Time");
-        table.text("Topic", "Event", "Actor").body("\n", html::raw);
+        var table =
+                html.table("events", List.of(rows.toString()))
+                        .limitHeight("events")
+                        .numberColumns("Time");
+        table.textColumns("Topic", "Event", "Actor").writeBody("\n", html::raw);
         html.raw("\n<div id=\"leftout\"></div>\n");
         html.raw("<p class=\"note\">Successful messages, operations and rounds are omitted");
         html.raw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
@@ -455,7 +465,11 @@ public record HtmlReport() implements Report {
         html.write(
                 "<tr><td class=\"number\">%s</td><td><span class=\"topic"
                         + " t-%s\">%s</span></td><td>%s</td><td class=\"actor\">%s</td></tr>\n",
-                times.of(entry.time()), topic, topic, Html.capital(said.text()), entry.actor());
+                times.format(entry.time()),
+                topic,
+                topic,
+                Html.capitalise(said.text()),
+                entry.actor());
     }
 
     static void next(Result result, Html html) {

@@ -88,7 +88,7 @@ public record JUnitXml() implements Report {
     /// What tells the runs of one build apart, and is the same in the next build: the scenario as
     /// it was named, its settings and its seed.
     private static String className(Result result) {
-        var words = new ArrayList<>(ShellWords.of(result.replay()));
+        var words = new ArrayList<>(ShellWords.split(result.replay()));
         int scenario = words.indexOf("run") + 1;
         if (scenario == 0 || scenario == words.size()) {
             return result.scenario() + " --seed " + result.seed();

@@ -105,7 +105,7 @@ public record JsonResult() implements Report {
                 .with("from", found.from())
                 .with("to", found.to())
                 .with("sentence", found.sentence())
-                .with("asks", found.asks())
+                .with("asks", found.yamlToForbid())
                 .with("accepts", found.accepts());
     }
 
@@ -143,9 +143,9 @@ public record JsonResult() implements Report {
                             .with("of", ratio.of());
             case Frequency rate when rate.isEmpty() -> found.with("value", null);
             case Frequency rate ->
-                    found.with("value", rate.aDay())
-                            .with("atLeast", rate.leastADay())
-                            .with("atMost", rate.mostADay());
+                    found.with("value", rate.perDay())
+                            .with("atLeast", rate.lowerBoundPerDay())
+                            .with("atMost", rate.upperBoundPerDay());
             case Samples samples ->
                     found.with("n", samples.count())
                             .with("mean", rounded(samples.value(Statistic.Plain.MEAN)))

@@ -25,7 +25,7 @@ final class MetricsSection {
             List.of("min", "mean", "p50", "p90", "p99", "p99.9", "max");
 
     /// The formatted values that mean zero or not measured.
-    private static final Set<String> NONE = Set.of("0", "0 %", "–");
+    private static final Set<String> EMPTY_VALUES = Set.of("0", "0 %", "–");
 
     private final Result result;
     private final Predicate<String> isShown;
@@ -39,8 +39,8 @@ final class MetricsSection {
 
     static void write(Result result, Html html) {
         var measured = new MetricsSection(result, _ -> true, html);
-        measured.latencies(false);
-        measured.counts();
+        measured.writeLatencies(false);
+        measured.writeCounts();
     }
 
     /// Omits the metrics of messages, which for programs only repeat the configured network.
@@ -49,19 +49,19 @@ final class MetricsSection {
         if (result.measurements().keySet().stream().anyMatch(isShown)) {
             HtmlReport.section("metrics", "Metrics", html);
             var measured = new MetricsSection(result, isShown, html);
-            measured.latencies(true);
-            measured.counts();
+            measured.writeLatencies(true);
+            measured.writeCounts();
         }
     }
 
-    private void begin(String title) {
+    private void beginSection(String title) {
         html.raw("<div class=\"card\"><h3>" + title + "</h3>");
         html.raw("<p class=\"look\">Click a name to see its definition.</p>");
     }
 
     /// @param withParts whether each latency is followed by its tagged parts
-    private void latencies(boolean withParts) {
-        begin("Latencies");
+    private void writeLatencies(boolean withParts) {
+        beginSection("Latencies");
         var without = new ArrayList<String>();
         var rows = new LinkedHashMap<String, Samples>();
         result.latencies()
@@ -81,61 +81,62 @@ final class MetricsSection {
                     }
                 });
         if (!rows.isEmpty()) {
-            var table = html.table("latencies", rows.keySet()).text("Metric").numbers("n");
-            STATISTICS.forEach(table::numbers);
-            table.rows(name -> row(name, rows.get(name)));
+            var table =
+                    html.table("latencies", rows.keySet()).textColumns("Metric").numberColumns("n");
+            STATISTICS.forEach(table::numberColumns);
+            table.writeRows(name -> writeRow(name, rows.get(name)));
             html.raw("\n");
         }
         if (!without.isEmpty()) {
             html.write(
                     "<details><summary>%s without samples</summary><div class=\"counts\">",
                     Quantity.count(without.size(), "latency"));
-            without.forEach(name -> meaning(name, "–"));
+            without.forEach(name -> writeWithDefinition(name, "–"));
             html.raw("</div></details>\n");
         }
         html.raw("</div>\n");
     }
 
-    private void row(String name, Samples samples) {
-        html.cell(() -> meaning(name, ""));
-        html.number("n", Quantity.count(samples.count()));
+    private void writeRow(String name, Samples samples) {
+        html.cell(() -> writeWithDefinition(name, ""));
+        html.numberCell("n", Quantity.count(samples.count()));
         for (var statistic : STATISTICS) {
             var value = samples.value(Statistic.parse(statistic));
-            html.number(
+            html.numberCell(
                     statistic,
                     value.isPresent() ? Quantity.time(Math.round(value.getAsDouble())) : "–");
         }
     }
 
-    private void counts() {
+    private void writeCounts() {
         var values = new LinkedHashMap<String, String>();
         result.measurements()
                 .forEach((name, measurement) -> {
                     if (isShown.test(name) && !(measurement instanceof Samples)) {
-                        values.put(name, value(measurement));
+                        values.put(name, formatValue(measurement));
                     }
                 });
-        begin("Counts");
-        counts(values, false);
-        if (values.values().stream().anyMatch(NONE::contains)) {
+        beginSection("Counts");
+        writeCounts(values, false);
+        if (values.values().stream().anyMatch(EMPTY_VALUES::contains)) {
             html.raw("<details><summary>Counts that are zero or were not measured</summary>");
-            counts(values, true);
+            writeCounts(values, true);
             html.raw("</details>\n");
         }
         html.raw("</div>\n");
     }
 
-    private void counts(Map<String, String> values, boolean areNone) {
+    private void writeCounts(Map<String, String> values, boolean areNone) {
         html.raw("<div class=\"counts\">");
         values.forEach((name, value) -> {
-            if (NONE.contains(value) == areNone) {
-                meaning(name, value);
+            if (EMPTY_VALUES.contains(value) == areNone) {
+                writeWithDefinition(name, value);
             }
         });
         html.raw("</div>\n");
     }
 
-    private static String value(Measurement measurement) {
+    private static String formatValue(Measurement measurement) {
         return switch (measurement) {
             case Tally(var count) -> Quantity.count(count);
             case Most(var number) -> Quantity.count(number);
@@ -143,19 +144,21 @@ final class MetricsSection {
             case Ratio ratio -> Quantity.share(ratio.share());
             case Frequency rate when rate.isEmpty() -> "–";
             case Frequency rate ->
-                    Quantity.rate(rate.aDay()) + ", at most " + Quantity.rate(rate.mostADay());
+                    Quantity.rate(rate.perDay())
+                            + ", at most "
+                            + Quantity.rate(rate.upperBoundPerDay());
             case Samples _ ->
                     throw new IllegalArgumentException("a distribution has no single value");
         };
     }
 
     /// Writes a name and its value, if any, that expand to the metric's definition.
-    private void meaning(String name, String value) {
+    private void writeWithDefinition(String name, String value) {
         html.write("<details><summary><code>%s</code>", name);
         if (!value.isEmpty()) {
             html.element("b", value);
         }
-        var description = Html.capital(result.metric(name).description());
+        var description = Html.capitalise(result.metric(name).description());
         html.write("</summary><p>%s.</p></details>", description);
     }
 }

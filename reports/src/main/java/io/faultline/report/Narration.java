@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public record Narration(Topic topic, Supplier<String> sentence) {
 
     /// Matches log lines of a low level, and the indented lines of stack traces.
-    private static final Pattern MINOR =
+    private static final Pattern MINOR_LOG_LINE =
             Pattern.compile("^\\s|\\b(TRACE|DEBUG|INFO|FINE(ST|R)?|CONFIG)\\b");
 
     /// The narration of an observation; empty if it is too minor to list.
@@ -33,28 +33,28 @@ public record Narration(Topic topic, Supplier<String> sentence) {
         return switch (observation) {
             case Aside(var what) ->
                     of(what).map(said -> new Narration(Topic.VIEW, said.sentence()));
-            case AntithesisOutput(var line) -> Assertion.in(line).map(Narration::other);
-            case Printed(var line, _) when Assertion.isOne(line) ->
-                    Assertion.in(line).map(Narration::other);
-            case Printed(var line, _) when line.isBlank() || MINOR.matcher(line).find() ->
+            case AntithesisOutput(var line) -> Assertion.in(line).map(Narration::fromToString);
+            case Printed(var line, _) when Assertion.isSdkLine(line) ->
+                    Assertion.in(line).map(Narration::fromToString);
+            case Printed(var line, _) when line.isBlank() || MINOR_LOG_LINE.matcher(line).find() ->
                     Optional.empty();
-            case Printed printed -> Optional.of(other(printed));
-            case OwnObservation own -> Optional.of(other(own));
+            case Printed printed -> Optional.of(fromToString(printed));
+            case OwnObservation own -> Optional.of(fromToString(own));
             case Observed observed ->
                     SentenceTemplate.of(observed.getClass())
                             .filter(it -> it.describes(observed))
                             .map(it -> new Narration(it.topic(), () -> it.write(observed)));
-            default -> Optional.of(other(observation));
+            default -> Optional.of(fromToString(observation));
         };
     }
 
     /// The narration for a run's log, which also includes every line that programs print.
-    public static Optional<Narration> inLog(Observation observation) {
+    public static Optional<Narration> forLog(Observation observation) {
         return of(observation)
                 .or(() ->
                         Optional.of(observation)
                                 .filter(Printed.class::isInstance)
-                                .map(Narration::other));
+                                .map(Narration::fromToString));
     }
 
     /// The entries of a trace that may have a narration. Most kinds never have one.
@@ -69,12 +69,12 @@ public record Narration(Topic topic, Supplier<String> sentence) {
                                 || SentenceTemplate.of(kind).isPresent());
     }
 
-    private static Narration other(Object what) {
+    private static Narration fromToString(Object what) {
         return new Narration(Topic.OTHER, what::toString);
     }
 
     /// The sentence, without a full stop.
     public String text() {
-        return Printable.of(sentence.get());
+        return Printable.sanitize(sentence.get());
     }
 }

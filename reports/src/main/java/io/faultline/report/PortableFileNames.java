@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 /// earlier name only in case, is sanitised and gets a stable hash suffix.
 final class PortableFileNames {
 
-    private static final Pattern UNFIT = Pattern.compile("[^ -~]|[/\\\\:*?\"<>|]");
-    private static final int MOST_CHARACTERS = 150;
+    private static final Pattern UNSAFE_CHARACTER = Pattern.compile("[^ -~]|[/\\\\:*?\"<>|]");
+    private static final int MAX_LENGTH = 150;
 
-    private final Set<String> taken = new HashSet<>();
+    private final Set<String> usedNames = new HashSet<>();
 
     /// The file name for a text, without an extension.
     String of(String text) {
-        var fit = UNFIT.matcher(text).replaceAll("_");
-        var name = fit.substring(0, Math.min(fit.length(), MOST_CHARACTERS));
+        var fit = UNSAFE_CHARACTER.matcher(text).replaceAll("_");
+        var name = fit.substring(0, Math.min(fit.length(), MAX_LENGTH));
         var unique = name.equals(text) ? name : numbered(name, text);
-        return taken.add(unique.toLowerCase(Locale.ROOT)) ? unique : numbered(name, text);
+        return usedNames.add(unique.toLowerCase(Locale.ROOT)) ? unique : numbered(name, text);
     }
 
     private static String numbered(String name, String text) {

@@ -29,41 +29,41 @@ final class ProgramReport {
     private static final int STACK_BYTES = 300_000;
 
     /// A longer trace has no room for the data that `compare` reads.
-    private static final int COMPARABLE_ENTRIES = 200_000;
+    private static final int MAX_COMPARABLE_ENTRIES = 200_000;
 
     private ProgramReport() {}
 
     static String page(String title, Result whole, ProgramRun run) {
         var result = withShortSentences(whole);
-        var above = Html.part();
+        var above = Html.fragment();
         HtmlReport.banner(result, above);
         run.impact().ifPresent(table -> table.write(above));
-        var below = Html.part();
+        var below = Html.fragment();
         HtmlReport.expectations(result, below);
         HtmlReport.findings(result, below);
-        threadFailures(result, below);
+        writeThreadFailures(result, below);
         MetricsSection.writeForPrograms(result, below);
         AttemptHistogram.writeAll(result.measurements(), timeouts(result), below);
         HtmlReport.next(result, below);
         HtmlReport.facts(result, below);
-        var middle = Html.part();
+        var middle = Html.fragment();
         ProgramHtml.write(
                 run,
                 result.verdict(),
                 bars(result.findings()),
-                CONTENT_BYTES - Excerpts.bytes(above) - Excerpts.bytes(below),
+                CONTENT_BYTES - Excerpts.utf8Length(above) - Excerpts.utf8Length(below),
                 middle);
         var content = above.toString() + middle + below;
         // The marks of the timeline grow by their fill attributes.
-        long room = CONTENT_BYTES - Excerpts.bytes(content) * 5L / 4;
+        long room = CONTENT_BYTES - Excerpts.utf8Length(content) * 5L / 4;
         return Html.page(
                 title,
                 Html.resource("report.css") + Html.resource("program.css"),
                 List.of(Html.resource("program.js"), Html.resource("report.js")),
                 Optional.of(result)
-                        .filter(_ -> result.trace().size() <= COMPARABLE_ENTRIES)
-                        .map(TimelineData::data)
-                        .filter(data -> Excerpts.bytes(data) <= room),
+                        .filter(_ -> result.trace().size() <= MAX_COMPARABLE_ENTRIES)
+                        .map(TimelineData::toJson)
+                        .filter(data -> Excerpts.utf8Length(data) <= room),
                 html -> html.raw(content));
     }
 
@@ -110,18 +110,19 @@ final class ProgramReport {
     private static Result withShortSentences(Result result) {
         var checks =
                 result.verdict().judgements().stream()
-                        .map(it -> it.withFinding(Excerpts.sentence(it.finding())))
+                        .map(it -> it.withFinding(Excerpts.truncateSentence(it.finding())))
                         .toList();
         var found =
                 result.found().stream()
                         .map(it ->
-                                RecordCopier.in(it, "sentence", Excerpts.sentence(it.sentence())))
+                                RecordCopier.in(
+                                        it, "sentence", Excerpts.truncateSentence(it.sentence())))
                         .toList();
         return RecordCopier.in(
                 result, "verdict", new Verdict(checks, result.verdict().notes()), "found", found);
     }
 
-    private static void threadFailures(Result result, Html html) {
+    private static void writeThreadFailures(Result result, Html html) {
         var failures = ThreadFailure.in(result.trace());
         if (failures.isEmpty()) {
             return;
@@ -130,10 +131,10 @@ final class ProgramReport {
         int left = STACK_BYTES;
         int omitted = 0;
         for (var failure : failures) {
-            var card = Html.part();
+            var card = Html.fragment();
             failure.write(card);
-            if (Excerpts.bytes(card) <= left) {
-                left -= Excerpts.bytes(card);
+            if (Excerpts.utf8Length(card) <= left) {
+                left -= Excerpts.utf8Length(card);
                 html.raw(card.toString());
             } else {
                 omitted++;

@@ -22,7 +22,7 @@ public record ReproNote() implements Report {
     /// @param folder where the file will be
     /// @param working where the run was started
     static String of(Result result, Path folder, Path working) throws IOException {
-        var way = Launcher.way(folder, working).toString();
+        var way = Launcher.relativePath(folder, working).toString();
         return String.format(
                 Locale.ROOT,
                 """

@@ -16,11 +16,12 @@ import java.util.regex.Pattern;
 /// The glossary of the HTML report: looks up the one-sentence definition of an expectation, finding
 /// or metric by name, and renders the name so that a click reveals the definition.
 ///
-/// @param others definitions by name, in addition to the built-in metrics, findings and occurrences
-record TermDefinitions(Map<String, String> others) {
+/// @param extraDefinitions definitions by name, in addition to the built-in metrics, findings and
+///   occurrences
+record TermDefinitions(Map<String, String> extraDefinitions) {
 
     private static final Pattern NAME = Pattern.compile("([a-z][a-z0-9.-]*).*");
-    private static final Map<String, String> MEANINGS = all(); // looked up, never iterated
+    private static final Map<String, String> DEFINITIONS = all(); // looked up, never iterated
 
     private static Map<String, String> all() {
         var all = new HashMap<String, String>();
@@ -43,9 +44,9 @@ record TermDefinitions(Map<String, String> others) {
     Optional<String> of(String name) {
         var matcher = NAME.matcher(name);
         return matcher.matches()
-                ? Optional.ofNullable(others.get(matcher.group(1)))
-                        .or(() -> Optional.ofNullable(MEANINGS.get(matcher.group(1))))
-                        .map(text -> Html.capital(text) + ".")
+                ? Optional.ofNullable(extraDefinitions.get(matcher.group(1)))
+                        .or(() -> Optional.ofNullable(DEFINITIONS.get(matcher.group(1))))
+                        .map(text -> Html.capitalise(text) + ".")
                 : Optional.empty();
     }
 

@@ -88,9 +88,10 @@ public record TextSummary(boolean colour) {
                 .filter(note -> !isFallback(note))
                 .forEach(note -> below.add(line(note)));
         found(result, below);
-        var witness = new ArrayList<>(ThreadFailure.text(failures));
+        var witness = new ArrayList<>(ThreadFailure.summaryLines(failures));
         result.programs()
-                .ifPresent(run -> witness.addAll(run.requests(result.verdict(), MAX_REQUESTS)));
+                .ifPresent(run ->
+                        witness.addAll(run.anomalyRequestLines(result.verdict(), MAX_REQUESTS)));
         below.addAll(witness);
         int table = below.size();
         latencies(result, below);
@@ -109,7 +110,7 @@ public record TextSummary(boolean colour) {
     }
 
     private static boolean isFallback(Note note) {
-        return note.topic().equals(Note.FALLBACK);
+        return note.topic().equals(Note.FALLBACK_TOPIC);
     }
 
     private static String line(Note note) {
@@ -300,7 +301,7 @@ public record TextSummary(boolean colour) {
                 found.size() <= (result.programs().isPresent() ? MAX_FOUND_IN_PROGRAMS : MAX_FOUND);
         for (var one : found.subList(0, all ? found.size() : MAX_FOUND - 1)) {
             lines.add("  found  " + Quantity.inMilliseconds(one.sentence()));
-            var asks = one.asks().map(line -> "to fail on it: " + line + "   ").orElse("");
+            var asks = one.yamlToForbid().map(line -> "to fail on it: " + line + "   ").orElse("");
             lines.add("         " + asks + "to accept it: " + one.accepts());
         }
         if (!all) {

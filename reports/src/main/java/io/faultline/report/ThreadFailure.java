@@ -26,12 +26,12 @@ import java.util.List;
 record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int count) {
 
     /// How many frames of each exception or thread the terminal shows.
-    private static final int FRAMES = 5;
+    private static final int MAX_FRAMES = 5;
 
     /// How many failures the terminal shows with their frames; further ones take two lines each.
-    private static final int WITH_FRAMES = 5;
+    private static final int MAX_FAILURES_WITH_FRAMES = 5;
 
-    private static final int LISTED = 30;
+    private static final int MAX_LISTED_FAILURES = 30;
 
     /// The failures of a run: failed assertions and deadlocks first, then in order of time.
     static List<ThreadFailure> in(Trace trace) {
@@ -39,7 +39,10 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         for (var entry :
                 trace.only(UncaughtException.class, AssertionFailed.class, ThreadDeadlock.class)) {
             var failure = of(entry);
-            groups.merge(failure.origin(), failure, (earlier, _) -> earlier.again());
+            groups.merge(
+                    failure.groupingKey(),
+                    failure,
+                    (earlier, _) -> earlier.withAnotherOccurrence());
         }
         return groups.values().stream()
                 .sorted(Comparator.comparing(ThreadFailure::isUncaught))
@@ -58,12 +61,12 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
 
     private static ThreadFailure of(
             Trace.Entry entry, String thread, String exception, String stack) {
-        var lines = lines(Printable.of(exception) + "\n" + stack);
+        var lines = lines(Printable.sanitize(exception) + "\n" + stack);
         return new ThreadFailure(entry, "thread '" + thread + "'", lines, 1);
     }
 
     private static List<String> lines(String text) {
-        return text.lines().map(Printable::of).toList();
+        return text.lines().map(Printable::sanitize).toList();
     }
 
     private static boolean isFrame(String line) {
@@ -71,7 +74,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
     }
 
     /// The program, the class of the exception and the frames. Messages vary with the data.
-    private List<String> origin() {
+    private List<String> groupingKey() {
         var origin = new ArrayList<>(List.of(first.actor(), kind()));
         if (!(first.what() instanceof ThreadDeadlock)) {
             origin.add(lines.getFirst().split(":", 2)[0]);
@@ -80,7 +83,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         return origin;
     }
 
-    private ThreadFailure again() {
+    private ThreadFailure withAnotherOccurrence() {
         return new ThreadFailure(first, threads, lines, count + 1);
     }
 
@@ -93,28 +96,28 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         return Kind.name(first.what());
     }
 
-    private String where() {
+    private String describeLocation() {
         return "in %s, %s, at %s%s"
                 .formatted(
                         first.actor(),
-                        Printable.of(threads),
+                        Printable.sanitize(threads),
                         Quantity.inMilliseconds(first.time().toString()),
                         count == 1 ? "" : " (" + Quantity.count(count, "time") + " in total)");
     }
 
     /// The lines of the summary about the failures of a run; none if there are none.
-    static List<String> text(List<ThreadFailure> failures) {
+    static List<String> summaryLines(List<ThreadFailure> failures) {
         var text = new ArrayList<String>();
-        for (int i = 0; i < Math.min(failures.size(), LISTED); i++) {
+        for (int i = 0; i < Math.min(failures.size(), MAX_LISTED_FAILURES); i++) {
             var failure = failures.get(i);
-            if (i <= WITH_FRAMES) {
+            if (i <= MAX_FAILURES_WITH_FRAMES) {
                 text.add("");
             }
-            text.add("  " + failure.kind() + " " + failure.where());
-            (i < WITH_FRAMES ? failure.shortened() : failure.lines.subList(0, 1))
+            text.add("  " + failure.kind() + " " + failure.describeLocation());
+            (i < MAX_FAILURES_WITH_FRAMES ? failure.shortenedLines() : failure.lines.subList(0, 1))
                     .forEach(line -> text.add("    " + line.replace("\t", "    ")));
         }
-        if (failures.size() > WITH_FRAMES) {
+        if (failures.size() > MAX_FAILURES_WITH_FRAMES) {
             text.add(
                     "  see report.html or result.json for all %s stack traces"
                             .formatted(Quantity.count(failures.size())));
@@ -122,13 +125,13 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         return text;
     }
 
-    private List<String> shortened() {
+    private List<String> shortenedLines() {
         var shown = new ArrayList<String>();
         int frames = 0;
         for (var line : lines) {
             frames = isFrame(line) ? frames + 1 : 0;
-            if (frames <= FRAMES + 1) {
-                shown.add(frames <= FRAMES ? line : "\t…");
+            if (frames <= MAX_FRAMES + 1) {
+                shown.add(frames <= MAX_FRAMES ? line : "\t…");
             }
         }
         return shown;
@@ -138,7 +141,7 @@ record ThreadFailure(Trace.Entry first, String threads, List<String> lines, int 
         html.write(
                 "<div class=\"card finding\"><h3><code>%s</code> %s</h3>\n<pre"
                         + " class=\"scroll\">%s</pre></div>\n",
-                kind(), where(), String.join("\n", lines));
+                kind(), describeLocation(), String.join("\n", lines));
     }
 
     JsonObject json() {

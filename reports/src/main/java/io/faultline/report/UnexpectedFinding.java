@@ -45,7 +45,7 @@ public record UnexpectedFinding(
     private static final String OUTAGE = new Outage().name();
 
     /// Most severe first, then longest first. An outage follows the findings that may explain it.
-    private static final Comparator<UnexpectedFinding> WORST =
+    private static final Comparator<UnexpectedFinding> MOST_SEVERE_FIRST =
             Comparator.comparing(UnexpectedFinding::harm)
                     .thenComparing(found -> found.name.equals(OUTAGE))
                     .thenComparing(found -> -found.to.since(found.from).toNanos())
@@ -71,7 +71,7 @@ public record UnexpectedFinding(
                                 .add(finding));
         var found = new ArrayList<>(breaches);
         alike.values().forEach(same -> found.add(of(same, end)));
-        found.sort(WORST);
+        found.sort(MOST_SEVERE_FIRST);
         return List.copyOf(found);
     }
 
@@ -95,7 +95,7 @@ public record UnexpectedFinding(
                                 worst.sentence().replaceFirst("; .*", ""),
                                 more > 0 ? " (and " + Quantity.count(more) + " more)" : ""),
                 kind.concern().map(_ -> CheckKind.NEVER.of(worst.label())),
-                "tolerates: " + listOf(worst.label()),
+                "tolerates: " + yamlList(worst.label()),
                 worst.witness());
     }
 
@@ -117,18 +117,18 @@ public record UnexpectedFinding(
     }
 
     /// The YAML with which a scenario forbids this finding; empty if it cannot be forbidden.
-    public Optional<String> asks() {
+    public Optional<String> yamlToForbid() {
         return check.map(
-                id -> (id.kind() == CheckKind.NEVER ? "never: " : "always: ") + listOf(id.key()));
+                id -> (id.kind() == CheckKind.NEVER ? "never: " : "always: ") + yamlList(id.key()));
     }
 
     /// A YAML list of one label. Braces need quotes there.
-    private static String listOf(String label) {
+    private static String yamlList(String label) {
         return label.contains("{") ? "[\"" + label + "\"]" : "[" + label + "]";
     }
 
     /// The check result if the scenario forbade this finding; empty if it cannot be forbidden.
-    public Optional<Judgement> forbidden() {
+    public Optional<Judgement> resultIfForbidden() {
         var diagnosis = Diagnosis.named(name);
         return check.map(id ->
                 new Judgement(

@@ -36,22 +36,23 @@ import java.util.stream.Stream;
 public final class Browser implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.shared();
-    private static final String LISTENING = "DevTools listening on ";
-    private static final List<String> NAMES =
+    private static final String LISTENING_PREFIX = "DevTools listening on ";
+    private static final List<String> EXECUTABLE_NAMES =
             List.of("chromium", "chromium-browser", "google-chrome");
-    private static final int MOST_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final Process process;
     private final Path profile;
     private final WebSocket socket;
-    private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<JsonNode>> pendingResponses =
+            new ConcurrentHashMap<>();
     private final List<Tab> tabs = new CopyOnWriteArrayList<>();
-    private int last;
+    private int lastRequestId;
 
     private Browser(Path program) throws IOException {
         profile = Files.createTempDirectory("faultline-browser");
         process = new ProcessBuilder(command(program, profile)).redirectErrorStream(true).start();
-        var address = address(process.inputReader());
+        var address = readDevToolsAddress(process.inputReader());
         socket =
                 HttpClient.newHttpClient()
                         .newWebSocketBuilder()
@@ -61,7 +62,7 @@ public final class Browser implements AutoCloseable {
 
     /// Starts a browser, or skips the test that asks for it where there is none.
     public static Browser start() {
-        var program = program();
+        var program = findExecutable();
         assumeTrue(
                 program.isPresent(),
                 "There is no Chromium on the PATH; -Dchromium=FILE names one that is elsewhere");
@@ -72,13 +73,13 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    private static Optional<Path> program() {
+    private static Optional<Path> findExecutable() {
         var named = System.getProperty("chromium");
         if (named != null) {
             return Optional.of(Path.of(named));
         }
         var folders = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
-        return NAMES.stream()
+        return EXECUTABLE_NAMES.stream()
                 .flatMap(name -> Stream.of(folders).map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
@@ -108,13 +109,13 @@ public final class Browser implements AutoCloseable {
         return command;
     }
 
-    private static String address(BufferedReader output) throws IOException {
+    private static String readDevToolsAddress(BufferedReader output) throws IOException {
         var said = new StringBuilder();
         for (var line = output.readLine(); line != null; line = output.readLine()) {
-            if (line.startsWith(LISTENING)) {
+            if (line.startsWith(LISTENING_PREFIX)) {
                 // What it says later must not fill the pipe.
                 Thread.ofVirtual().start(() -> drain(output));
-                return line.substring(LISTENING.length());
+                return line.substring(LISTENING_PREFIX.length());
             }
             said.append(line).append('\n');
         }
@@ -151,7 +152,7 @@ public final class Browser implements AutoCloseable {
         return tab;
     }
 
-    void forget(Tab tab, String target) {
+    void closeTab(Tab tab, String target) {
         call("", "Target.closeTarget", Map.of("targetId", target));
         tabs.remove(tab);
     }
@@ -162,8 +163,8 @@ public final class Browser implements AutoCloseable {
     JsonNode call(String session, String method, Map<String, ?> parameters) {
         var answer = new CompletableFuture<JsonNode>();
         synchronized (this) {
-            int id = ++last;
-            answers.put(id, answer);
+            int id = ++lastRequestId;
+            pendingResponses.put(id, answer);
             ObjectNode message = JSON.createObjectNode();
             message.put("id", id).put("method", method).set("params", JSON.valueToTree(parameters));
             if (!session.isEmpty()) {
@@ -171,7 +172,7 @@ public final class Browser implements AutoCloseable {
             }
             socket.sendText(message.toString(), true).join();
         }
-        return answer.orTimeout(MOST_SECONDS, TimeUnit.SECONDS).join();
+        return answer.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override
@@ -190,13 +191,13 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    private void hear(JsonNode message) {
+    private void onMessage(JsonNode message) {
         if (!message.has("id")) {
             var session = message.path("sessionId").stringValue("");
-            tabs.forEach(tab -> tab.hear(session, message));
+            tabs.forEach(tab -> tab.onMessage(session, message));
             return;
         }
-        var answer = answers.remove(message.get("id").intValue());
+        var answer = pendingResponses.remove(message.get("id").intValue());
         if (message.has("error")) {
             answer.completeExceptionally(
                     new IllegalStateException(message.get("error").toString()));
@@ -214,7 +215,7 @@ public final class Browser implements AutoCloseable {
             if (isLast) {
                 var message = JSON.readTree(text.toString());
                 text.setLength(0);
-                hear(message);
+                onMessage(message);
             }
             from.request(1);
             return null;

@@ -32,18 +32,19 @@ class BrowserTest {
 
     @Test
     void aValidPageHasNoErrorsRequestsClippedOrFaintText() throws IOException {
-        try (var tab = show("<p>Fine</p><svg><rect width='90' height='20' fill='#fff'/></svg>")) {
+        try (var tab =
+                openPage("<p>Fine</p><svg><rect width='90' height='20' fill='#fff'/></svg>")) {
             assertThat(tab.errors()).isEmpty();
             assertThat(tab.requests()).isEmpty();
-            assertThat(tab.cutOff()).isEmpty();
-            assertThat(tab.faint()).isEmpty();
+            assertThat(tab.clippedElements()).isEmpty();
+            assertThat(tab.lowContrastTexts()).isEmpty();
         }
     }
 
     @Test
     void scriptErrorsAndNetworkRequestsAreCaptured() throws IOException {
         try (var tab =
-                show(
+                openPage(
                         "<img src='http://nowhere.invalid/a.png'><script>throw new"
                                 + " Error('oh')</script>")) {
             assertThat(tab.errors()).anyMatch(error -> error.contains("oh"));
@@ -54,12 +55,12 @@ class BrowserTest {
     @Test
     void clippedAndOverflowingTextIsDetected() throws IOException {
         try (var tab =
-                show(
+                openPage(
                         "<p style='width: 2000px; text-align: right'>Too far</p><p style='width:"
                             + " 50px; overflow: hidden; white-space: nowrap'>Cut at its end</p><p"
                             + " style='width: 50px; overflow: auto; white-space: nowrap'>Can be"
                             + " scrolled to</p>")) {
-            assertThat(tab.cutOff())
+            assertThat(tab.clippedElements())
                     .hasSize(3)
                     .anyMatch(found -> found.contains("the page is"))
                     .anyMatch(found -> found.contains("Too far"))
@@ -70,11 +71,11 @@ class BrowserTest {
     @Test
     void faintTextIsFound() throws IOException {
         try (var tab =
-                show(
+                openPage(
                         "<p style='color: #999'>Grey</p><p style='color: #999; background:"
                                 + " #111'>Grey on black</p><svg><rect width='90' height='20'"
                                 + " fill='#222'/><text y='15' fill='#333'>Dark</text></svg>")) {
-            assertThat(tab.faint())
+            assertThat(tab.lowContrastTexts())
                     .hasSize(2)
                     .anyMatch(found -> found.contains("\"Grey\""))
                     .anyMatch(found -> found.contains("\"Dark\""));
@@ -84,7 +85,7 @@ class BrowserTest {
     @Test
     void keysAndMouseReachThePage() throws IOException {
         try (var tab =
-                show(
+                openPage(
                         "<button onclick='this.textContent += 1'>b</button><input><script>var wheel"
                             + " = 0; addEventListener('wheel', e => wheel += e.deltaY)</script>")) {
             tab.click("button");
@@ -101,7 +102,7 @@ class BrowserTest {
         }
     }
 
-    private Tab show(String body) throws IOException {
+    private Tab openPage(String body) throws IOException {
         var file = folder.resolve("page.html");
         Files.writeString(
                 file,

@@ -22,7 +22,7 @@ import java.util.List;
 /// Lines that are put together from pieces are, byte for byte, what Jackson writes by itself.
 class EventLinesTest {
 
-    private static final String AWKWARD = "\"a\\b\"\n\t\0 größer </script> 💥";
+    private static final String SPECIAL_CHARACTERS = "\"a\\b\"\n\t\0 größer </script> 💥";
 
     private record Nothing() implements Observation {}
 
@@ -47,7 +47,7 @@ class EventLinesTest {
         var everything =
                 new Everything(
                         TraceBuilder.P1,
-                        new NodeId(AWKWARD),
+                        new NodeId(SPECIAL_CHARACTERS),
                         StatusReason.values()[0],
                         Duration.ofNanos(-1),
                         new SimTime(Long.MAX_VALUE),
@@ -55,12 +55,12 @@ class EventLinesTest {
                         Integer.MAX_VALUE,
                         Double.NaN,
                         true,
-                        List.of(new FirstLeftOut(1, ""), new FirstLeftOut(2, AWKWARD)));
+                        List.of(new FirstLeftOut(1, ""), new FirstLeftOut(2, SPECIAL_CHARACTERS)));
 
         assertSameAsJackson(
                 new TraceBuilder()
-                        .at(0, new Nothing(), new FirstLeftOut(1, AWKWARD), everything)
-                        .by(AWKWARD, 1.000_001, new FirstLeftOut(2, "P1"), everything)
+                        .at(0, new Nothing(), new FirstLeftOut(1, SPECIAL_CHARACTERS), everything)
+                        .by(SPECIAL_CHARACTERS, 1.000_001, new FirstLeftOut(2, "P1"), everything)
                         .by("P1", 2, everything)
                         .build());
     }
@@ -79,10 +79,10 @@ class EventLinesTest {
         var lines = new ByteArrayOutputStream();
         EventLines.write(trace, lines);
 
-        assertThat(lines.toByteArray()).isNotEmpty().isEqualTo(byJackson(trace));
+        assertThat(lines.toByteArray()).isNotEmpty().isEqualTo(serializeWithJackson(trace));
     }
 
-    private static byte[] byJackson(Trace trace) {
+    private static byte[] serializeWithJackson(Trace trace) {
         var lines = new ByteArrayOutputStream();
         try (var json = Json.compact(lines)) {
             for (var entry : trace) {

@@ -36,7 +36,7 @@ import java.util.OptionalInt;
 /// The evidence for a failed check of programs.
 class EvidenceTest {
 
-    private static final String DURABLE = "no-acknowledged-write-lost";
+    private static final String DURABILITY_CHECK = "no-acknowledged-write-lost";
 
     private static Evidence evidence(ProgramTrace trace) {
         return trace.result().evidence().getFirst();
@@ -48,7 +48,7 @@ class EvidenceTest {
 
     @Test
     void aDuplicateShowsEveryLineWithItsExactValueButNoPrefixMatches() {
-        var evidence = evidence(ProgramTrace.duplicate().checked(DURABLE));
+        var evidence = evidence(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK));
 
         assertThat(evidence.operations())
                 .extracting(Operation::text, Operation::witness)
@@ -70,7 +70,7 @@ class EvidenceTest {
     void aForbiddenLineLeadsToTheWriteOfItsValue() {
         var evidence =
                 evidence(
-                        ProgramTrace.duplicate()
+                        ProgramTrace.withDuplicatedWrite()
                                 .print(50_002, "client", "TWICE order-1 on node-77")
                                 .violates("no printed"));
 
@@ -88,13 +88,13 @@ class EvidenceTest {
             trace.print(i * 1000, "client", "call " + i + ": add log entry-" + i)
                     .print(i * 1000 + 1, "client", "call " + i + " returned");
             if (i >= 3 && i != 4) {
-                trace.down(i * 1000 + 11, "crash", "server");
+                trace.outage(i * 1000 + 11, "crash", "server");
             }
         }
         trace.print(9000, "client", "call 6: list log server")
                 .print(9001, "client", "call 6 returned entry-1 entry-4");
 
-        assertThat(texts(evidence(trace.checked(DURABLE)).losses()))
+        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).losses()))
                 .containsExactly(
                         "server crashed 10ms after the last of 2 missing writes: entry-2 to"
                                 + " entry-3, acknowledged from 2.001s to 3.001s",
@@ -110,7 +110,7 @@ class EvidenceTest {
                         .print(3, "client", "call 1 returned")
                         .print(4, "client", "call 2: list log a")
                         .print(5, "client", "call 2 returned");
-        var evidence = evidence(trace.checked(DURABLE));
+        var evidence = evidence(trace.applyCheck(DURABILITY_CHECK));
 
         assertThat(texts(evidence.losses()))
                 .containsExactly(
@@ -132,7 +132,7 @@ class EvidenceTest {
                         .print(5, "client", "call 2 returned")
                         .print(6, "client", "call 3: read x")
                         .print(7, "client", "call 3 returned 1");
-        var evidence = evidence(trace.checked("linearizable"));
+        var evidence = evidence(trace.applyCheck("linearizable"));
 
         assertThat(evidence.operations())
                 .extracting(Operation::text)
@@ -150,7 +150,7 @@ class EvidenceTest {
                         .at(10, "b", new ThreadStuck("w", "spins"), new ProgramHung("main waits"))
                         .at(10, "c", new ProgramHung("main waits"))
                         .at(20, "b", new ThreadFreed("w"))
-                        .down(30, "kill", "c")
+                        .outage(30, "kill", "c")
                         .violates("programs-up", "not reached", OptionalInt.empty());
 
         assertThat(texts(evidence(trace).threads()))
@@ -189,7 +189,7 @@ class EvidenceTest {
                 new ProgramTrace("a", "b")
                         .with(new Roles(Map.of("leader", leader)))
                         .at(1000, "a", new PortOpened(2888))
-                        .down(2000, "kill", "a")
+                        .outage(2000, "kill", "a")
                         .at(3000, "b", new PortOpened(2888))
                         .print(4000, "b", "bad")
                         .violates("no printed")
@@ -222,7 +222,7 @@ class EvidenceTest {
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
 
-        assertThat(texts(evidence(trace.checked(DURABLE)).warnings()))
+        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).warnings()))
                 .contains("db WARN truncating the log");
     }
 
@@ -234,7 +234,7 @@ class EvidenceTest {
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
 
-        assertThat(texts(evidence(trace.checked(DURABLE)).related().orElseThrow()))
+        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow()))
                 .containsExactly(
                         "peer INFO sync to 0x10093",
                         "peer INFO sync to 0x10094",
@@ -253,7 +253,7 @@ class EvidenceTest {
         trace.print(7, "db", "12:00:01.5 [a[id=1]] WARN truncating to 0x10093");
         trace.print(200, "peer", "call 1: add s x").print(201, "peer", "call 1 returned");
         trace.print(202, "peer", "call 2: list s db").print(203, "peer", "call 2 returned");
-        var evidence = evidence(trace.checked(DURABLE));
+        var evidence = evidence(trace.applyCheck(DURABILITY_CHECK));
 
         assertThat(evidence.identifier()).contains("0x10093");
         assertThat(texts(evidence.related().orElseThrow()))
@@ -277,7 +277,7 @@ class EvidenceTest {
         trace.print(302, "db", "WARN got 0x60001 expected 0x5000e");
         trace.print(400, "client", "call 2: list s db").print(401, "client", "call 2 returned");
 
-        assertThat(texts(evidence(trace.checked(DURABLE)).related().orElseThrow()))
+        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow()))
                 .containsExactly(
                         "leader INFO at 0x3000f",
                         "leader WARN got 0x4000e expected 0x1",
@@ -295,7 +295,9 @@ class EvidenceTest {
         trace.print(10, "leader", "INFO receiving up to " + received);
         trace.print(11, "leader", "INFO got 0x4000e").print(30, "db", "WARN expected 0x4000e");
         trace.print(40, "client", "call 4: list s db").print(41, "client", "call 4 returned");
-        return texts(evidence(trace.checked(DURABLE)).related().orElseThrow()).getLast().strip();
+        return texts(evidence(trace.applyCheck(DURABILITY_CHECK)).related().orElseThrow())
+                .getLast()
+                .strip();
     }
 
     @Test
@@ -309,9 +311,11 @@ class EvidenceTest {
 
     @Test
     void textBeforeALevelIsKeptUnlessItIsATimestampOrInBrackets() {
-        var trace = ProgramTrace.duplicate().print(50_000.5, "a", "order 5 failed with ERROR 7");
+        var trace =
+                ProgramTrace.withDuplicatedWrite()
+                        .print(50_000.5, "a", "order 5 failed with ERROR 7");
 
-        assertThat(texts(evidence(trace.checked(DURABLE)).warnings()))
+        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).warnings()))
                 .contains("a order 5 failed with ERROR 7");
     }
 
@@ -322,7 +326,7 @@ class EvidenceTest {
         trace.crash(3, "c").crash(4, "a");
         trace.print(5, "client", "call 2: list s a").print(6, "client", "call 2 returned");
         trace.print(7, "client", "call 3: list s b").print(8, "client", "call 3 returned x");
-        var evidence = evidence(trace.checked(DURABLE));
+        var evidence = evidence(trace.applyCheck(DURABILITY_CHECK));
 
         assertThat(texts(evidence.replicas().orElseThrow()))
                 .containsExactly("client a lacks the write", "client b has the write");
@@ -332,20 +336,23 @@ class EvidenceTest {
 
     @Test
     void aColouredValueIsFound() {
-        var trace = ProgramTrace.duplicate().print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
+        var trace =
+                ProgramTrace.withDuplicatedWrite()
+                        .print(50_002, "a", "again \u001b[1morder-1\u001b[0m");
 
-        assertThat(texts(evidence(trace.checked(DURABLE)).mentions())).contains("a again order-1");
+        assertThat(texts(evidence(trace.applyCheck(DURABILITY_CHECK)).mentions()))
+                .contains("a again order-1");
     }
 
     @Test
     void anExceptionLeadsToTheValueInItsMessage() {
         var thrown = new UncaughtException("main", "a.Base64Exception: no order-15", "");
-        var trace = ProgramTrace.duplicate().at(50_002, "a", thrown).violates("never");
+        var trace = ProgramTrace.withDuplicatedWrite().at(50_002, "a", thrown).violates("never");
 
         assertThat(texts(evidence(trace).mentions())).contains("a DEBUG stored order-15");
     }
 
-    private static LostWrite lost(double millis, String data) {
+    private static LostWrite lostWrite(double millis, String data) {
         return new LostWrite(
                 "/log",
                 TraceBuilder.time(millis),
@@ -357,7 +364,7 @@ class EvidenceTest {
                 data);
     }
 
-    private static List<String> discarded(LostWrite... writes) {
+    private static List<String> discardedWriteLines(LostWrite... writes) {
         var trace =
                 new ProgramTrace("a", "client")
                         .crash(1, "a")
@@ -366,17 +373,17 @@ class EvidenceTest {
                         .crash(300, "a", writes)
                         .print(500, "client", "call 2: list log a")
                         .print(501, "client", "call 2 returned")
-                        .crash(600, "a", lost(550, "after the failure"));
-        return texts(evidence(trace.checked(DURABLE)).discarded().orElseThrow());
+                        .crash(600, "a", lostWrite(550, "after the failure"));
+        return texts(evidence(trace.applyCheck(DURABILITY_CHECK)).discarded().orElseThrow());
     }
 
     @Test
     void aCrashNamesTheDiscardedWriteThatContainsTheMissingValue() {
         assertThat(
-                        discarded(
-                                lost(150, "entry-15"),
-                                lost(201, "header"),
-                                lost(250, "\\x00entry-1\\n")))
+                        discardedWriteLines(
+                                lostWrite(150, "entry-15"),
+                                lostWrite(201, "header"),
+                                lostWrite(250, "\\x00entry-1\\n")))
                 .containsExactly(
                         "a crash 1 discarded nothing",
                         "a crash 2 discarded 3 unsynced changes; see hosts/a/crash-2.txt\n"
@@ -386,7 +393,7 @@ class EvidenceTest {
 
     @Test
     void aDiscardedBinaryWriteIsRelatedToTheCallThatWasInProgress() {
-        assertThat(discarded(lost(150, "\\x01"), lost(201, "\\x02")).getLast())
+        assertThat(discardedWriteLines(lostWrite(150, "\\x01"), lostWrite(201, "\\x02")).getLast())
                 .endsWith("\"\\x02\", made at 0.201s, during call 1: add log entry-1")
                 .doesNotContain("\\x01", "contains");
     }
@@ -446,7 +453,7 @@ class EvidenceTest {
         var with =
                 new ProgramTrace("a", "b")
                         .print(1, "a", "only before the fault")
-                        .down(2, "kill", "a")
+                        .outage(2, "kill", "a")
                         .print(
                                 200,
                                 "a",
@@ -467,6 +474,6 @@ class EvidenceTest {
 
     @Test
     void aRunWithoutViolationHasNoEvidence() {
-        assertThat(ProgramTrace.duplicate().result().evidence()).isEmpty();
+        assertThat(ProgramTrace.withDuplicatedWrite().result().evidence()).isEmpty();
     }
 }

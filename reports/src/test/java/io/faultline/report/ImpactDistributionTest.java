@@ -116,8 +116,8 @@ class ImpactDistributionTest {
             some.clear();
             parts.add(merged);
         }
-        assertThat(parts.getFirst().json().orElseThrow().text())
-                .isEqualTo(expected.json().orElseThrow().text());
+        assertThat(parts.getFirst().json().orElseThrow().toIndentedJson())
+                .isEqualTo(expected.json().orElseThrow().toIndentedJson());
         assertThat(lines(parts.getFirst(), 2500)).isEqualTo(lines(expected, 2500));
     }
 }

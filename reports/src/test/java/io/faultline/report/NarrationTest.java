@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 class NarrationTest {
 
     /// Observations that happen all the time and mean little, or that others tell of.
-    private static final String QUIET =
+    private static final String UNNARRATED_KINDS =
             """
             alert-fired answer-unwanted antithesis-output bucket-copied bucket-placed
             checkpoint-begun checkpoint-skipped checkpoint-written commit-repeated connection-opened
@@ -50,27 +50,28 @@ class NarrationTest {
                                 .filter(kind -> SentenceTemplate.of(kind).isEmpty())
                                 .map(Kind::name)
                                 .sorted())
-                .containsExactly(QUIET.strip().split("\\s+"));
+                .containsExactly(UNNARRATED_KINDS.strip().split("\\s+"));
     }
 
-    private static String said(Observation observation) {
+    private static String narrationOf(Observation observation) {
         return Narration.of(observation).map(Narration::text).orElse("");
     }
 
     @Test
     void emptyOrDefaultValuesAreOmittedFromSentences() {
-        assertThat(said(new FaultHealed(3, "crash"))).isEqualTo("fault 3 ends: crash");
-        assertThat(said(new FaultHealed(3, "crash", 2))).isEqualTo("fault 3 #2 ends: crash");
-        assertThat(said(new RoundBroken(7, List.of()))).isEqualTo("barrier round 7 breaks");
-        assertThat(said(new KeyRead(0, 5, 0, Duration.ZERO, Duration.ZERO))).isEmpty();
-        assertThat(said(new KeyRead(0, 5, 1, Duration.ofSeconds(2), Duration.ZERO)))
+        assertThat(narrationOf(new FaultHealed(3, "crash"))).isEqualTo("fault 3 ends: crash");
+        assertThat(narrationOf(new FaultHealed(3, "crash", 2))).isEqualTo("fault 3 #2 ends: crash");
+        assertThat(narrationOf(new RoundBroken(7, List.of()))).isEqualTo("barrier round 7 breaks");
+        assertThat(narrationOf(new KeyRead(0, 5, 0, Duration.ZERO, Duration.ZERO))).isEmpty();
+        assertThat(narrationOf(new KeyRead(0, 5, 1, Duration.ofSeconds(2), Duration.ZERO)))
                 .isEqualTo("a client reads a stale value of key 0, 1 write and 2.000s out of date");
     }
 
     @Test
     void manyPartitionsAreNamedAsRanges() {
         var missing = IntStream.range(0, 13).mapToObj(PartitionId::new).toList();
-        assertThat(said(new RoundBroken(1, missing))).endsWith("missing P0–P12");
-        assertThat(said(new RoundBroken(1, missing.subList(0, 3)))).endsWith("missing P0 P1 P2");
+        assertThat(narrationOf(new RoundBroken(1, missing))).endsWith("missing P0–P12");
+        assertThat(narrationOf(new RoundBroken(1, missing.subList(0, 3))))
+                .endsWith("missing P0 P1 P2");
     }
 }

@@ -31,10 +31,10 @@ class PossibleCausesTest {
     void aHungCallShowsTheFaultThatBeganWhileItWaited() {
         var trace =
                 new ProgramTrace("db", "client")
-                        .down(500, "kill", "db")
+                        .outage(500, "kill", "db")
                         .print(1000, "client", "call 1: write x 1")
                         .violates("clients make progress")
-                        .down(1036, "crash", "db");
+                        .outage(1036, "crash", "db");
 
         assertThat(texts(evidence(trace).causes()))
                 .containsExactly("fault 1: crash of db begins while 'call 1: write x 1' waits");
@@ -51,7 +51,7 @@ class PossibleCausesTest {
                                 .print(4, "client", "call 2 has no answer: timeout")
                                 .print(5, "client", "call 3: read x")
                                 .print(6, "client", "call 3 returned v1")
-                                .checked("linearizable"));
+                                .applyCheck("linearizable"));
 
         assertThat(evidence.finding())
                 .contains("saw the value that 'write y v1' (client, call 1) wrote to another key");
@@ -86,7 +86,7 @@ class PossibleCausesTest {
         var trace =
                 new ProgramTrace("db")
                         .print(1, "db", "WARN overcommit is disabled")
-                        .down(5000, "kill", "db")
+                        .outage(5000, "kill", "db")
                         .print(5101, "db", "WARN overcommit is disabled")
                         .print(5110, "db", "WARN truncating the log")
                         .print(9000, "db", "wrong total")
@@ -99,7 +99,7 @@ class PossibleCausesTest {
     void aFailureLongAfterClientsHaveRecoveredIsNotChargedToAFault() {
         var trace =
                 new ProgramTrace("db", "client")
-                        .down(1000, "kill", "db")
+                        .outage(1000, "kill", "db")
                         .print(2000, "client", "call 1: write x 1")
                         .print(2001, "client", "call 1 returned")
                         .print(9000, "client", "call 2: read x")
@@ -144,9 +144,9 @@ class PossibleCausesTest {
     void aFaultThatBeginsDuringAnOutageIsChargedOnlyWithTheRest() {
         var trace =
                 new ProgramTrace("db", "client")
-                        .down(1000, "kill", "db")
+                        .outage(1000, "kill", "db")
                         .print(1100, "client", "call 1: write x 1")
-                        .down(4000, "crash", "db")
+                        .outage(4000, "crash", "db")
                         .print(5100, "client", "call 1 has no answer: timeout")
                         .print(5100, "client", "call 2: write x 2")
                         .print(5100, "client", "call 2 returned");

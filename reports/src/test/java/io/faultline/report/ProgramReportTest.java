@@ -39,7 +39,7 @@ class ProgramReportTest {
 
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
-    private static final String DURABLE = "no-acknowledged-write-lost";
+    private static final String DURABILITY_CHECK = "no-acknowledged-write-lost";
 
     @TempDir private Path directory;
 
@@ -55,8 +55,8 @@ class ProgramReportTest {
                 new ProgramTrace("a", "b")
                         .with(new Roles(Map.of("leader", leader)))
                         .at(1000, "a", new PortOpened(2888))
-                        .down(2000, "kill", "a")
-                        .down(3000, "crash", "b")
+                        .outage(2000, "kill", "a")
+                        .outage(3000, "crash", "b")
                         .at(4000, "b", new NodePaused(B))
                         .at(5000, "b", new NodeResumed(B))
                         .fault(6000, "slow-disk", "SlowDisk[nodes=[b], factor=9]")
@@ -90,12 +90,12 @@ class ProgramReportTest {
 
     @Test
     void theLogHasLinesOfEveryLevelAndCompareStillFindsItsData() throws IOException {
-        var report = report(ProgramTrace.duplicate().checked(DURABLE));
+        var report = report(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK));
 
         assertThat(report)
                 .contains("DEBUG stored order-15", "INFO stored <mark>order-1</mark>.")
                 .doesNotContain("Omitted", "shard");
-        assertThat(SynchronizedTimelines.dataOf(report)).isPresent();
+        assertThat(SynchronizedTimelines.extractData(report)).isPresent();
     }
 
     @Test
@@ -115,13 +115,17 @@ class ProgramReportTest {
 
     @Test
     void theTimelinePrecedesTheWitnessAndLinksToIt() throws IOException {
-        assertThat(Files.readString(ProgramTrace.duplicate().checked(DURABLE).report(directory)))
+        assertThat(
+                        Files.readString(
+                                ProgramTrace.withDuplicatedWrite()
+                                        .applyCheck(DURABILITY_CHECK)
+                                        .report(directory)))
                 .containsSubsequence("<h2 id=\"when\"", "href=\"#witness\"", "<h2 id=\"witness\"");
     }
 
     @Test
     void aLongRunStaysUnderFiveMegabytesAndKeepsItsWitness() throws IOException {
-        var trace = ProgramTrace.duplicate().checked(DURABLE);
+        var trace = ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK);
         var noise = "WARN " + "\"".repeat(400);
         for (int i = 10; i < 6000; i++) {
             trace.print(50_000 + i, "client", "call " + i + ": write x " + i)
@@ -176,23 +180,26 @@ class ProgramReportTest {
     @Tag("slow")
     @Tag("commands")
     void theLogFollowsItsFiltersAndTheTimeline() throws IOException {
-        var file = ProgramTrace.duplicate().checked(DURABLE).report(directory);
+        var file =
+                ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK).report(directory);
         try (var browser = Browser.start()) {
             for (int width : List.of(1440, 390)) {
                 try (var tab = browser.open(file, width, width == 390)) {
-                    assertThat(tab.cutOff()).isEmpty();
+                    assertThat(tab.clippedElements()).isEmpty();
                     tab.click(".axis > svg");
-                    assertThat(shown(tab, ".current")).containsExactly("call 3: list orders a");
+                    assertThat(visibleLogLines(tab, ".current"))
+                            .containsExactly("call 3: list orders a");
                     tab.drag(".axis > svg", 0.7, 0.9);
-                    assertThat(shown(tab, "")).hasSize(2);
+                    assertThat(visibleLogLines(tab, "")).hasSize(2);
                     tab.click(".evidence time a");
-                    assertThat(shown(tab, ".current")).containsExactly("WARN retry 1 took 200 ms");
-                    choose(tab, "host", "b");
-                    assertThat(shown(tab, "")).hasSize(4);
-                    choose(tab, "level", "2");
-                    assertThat(shown(tab, "")).hasSize(2);
-                    choose(tab, "text", "RETRY 2");
-                    assertThat(shown(tab, "")).containsExactly("WARN retry 2 took 31 ms");
+                    assertThat(visibleLogLines(tab, ".current"))
+                            .containsExactly("WARN retry 1 took 200 ms");
+                    selectOption(tab, "host", "b");
+                    assertThat(visibleLogLines(tab, "")).hasSize(4);
+                    selectOption(tab, "level", "2");
+                    assertThat(visibleLogLines(tab, "")).hasSize(2);
+                    selectOption(tab, "text", "RETRY 2");
+                    assertThat(visibleLogLines(tab, "")).containsExactly("WARN retry 2 took 31 ms");
                     assertThat(tab.errors()).isEmpty();
                     assertThat(tab.requests()).isEmpty();
                 }
@@ -200,14 +207,14 @@ class ProgramReportTest {
         }
     }
 
-    private static void choose(Tab tab, String id, String value) {
+    private static void selectOption(Tab tab, String id, String value) {
         tab.evaluate(
                 ("{ const e = document.getElementById('%s'); e.value = '%s';"
                                 + " e.dispatchEvent(new Event('input')) }")
                         .formatted(id, value));
     }
 
-    private static List<String> shown(Tab tab, String selector) {
+    private static List<String> visibleLogLines(Tab tab, String selector) {
         var script =
                 "Array.from(document.querySelectorAll('#log > div%s:not([hidden]) > span'),"
                         + " it => it.textContent).join('\\n')";

@@ -40,11 +40,11 @@ final class ProgramTrace {
 
     private final Retelling entries = new Retelling();
     private final List<Judgement> violations = new ArrayList<>();
-    private final List<NetworkPartitionState> cuts = new ArrayList<>();
+    private final List<NetworkPartitionState> networkPartitions = new ArrayList<>();
     private Optional<Roles> roles = Optional.empty();
     private final List<DiskLoss> losses = new ArrayList<>();
     private HangDumps dumps = HangDumps.NONE;
-    private int faults;
+    private int faultCount;
 
     ProgramTrace(String... hosts) {
         for (var host : hosts) {
@@ -69,8 +69,8 @@ final class ProgramTrace {
     }
 
     /// A `crash` or `kill` that lasts 100 ms.
-    ProgramTrace down(double millis, String kind, String host) {
-        int fault = faults++;
+    ProgramTrace outage(double millis, String kind, String host) {
+        int fault = faultCount++;
         at(
                 millis,
                 host,
@@ -82,7 +82,7 @@ final class ProgramTrace {
 
     /// A fault that changes no host's state, and never ends.
     ProgramTrace fault(double millis, String kind, String detail) {
-        int fault = faults++;
+        int fault = faultCount++;
         return at(
                 millis,
                 "faults",
@@ -91,7 +91,7 @@ final class ProgramTrace {
     }
 
     ProgramTrace with(NetworkPartitionState cut) {
-        cuts.add(cut);
+        networkPartitions.add(cut);
         return this;
     }
 
@@ -100,7 +100,7 @@ final class ProgramTrace {
         losses.add(
                 new DiskLoss(
                         host, losses.size() + 1, TraceBuilder.time(millis), List.of(changes), 0));
-        return down(millis, "crash", host);
+        return outage(millis, "crash", host);
     }
 
     ProgramTrace with(HangDumps taken) {
@@ -128,7 +128,7 @@ final class ProgramTrace {
     }
 
     /// Applies `linearizable` or `no-acknowledged-write-lost`.
-    ProgramTrace checked(String check) {
+    ProgramTrace applyCheck(String check) {
         var trace = entries.trace();
         var outcome =
                 check.equals("linearizable")
@@ -164,7 +164,7 @@ final class ProgramTrace {
                 new Verdict(violations),
                 Map.of(),
                 new LinkedHashMap<>(),
-                cuts,
+                networkPartitions,
                 "./faultline run service.yaml",
                 "test",
                 Optional.empty(),
@@ -180,11 +180,11 @@ final class ProgramTrace {
     }
 
     /// A retried write that two servers store, and a read that returns it twice.
-    static ProgramTrace duplicate() {
+    static ProgramTrace withDuplicatedWrite() {
         return new ProgramTrace("a", "b", "client")
                 .print(1000, "client", "call 1: add orders order-1")
                 .print(1001, "a", "INFO stored order-1")
-                .down(1002, "kill", "a")
+                .outage(1002, "kill", "a")
                 .print(1200, "b", "WARN retry 1 took 200 ms")
                 .print(1201, "b", "WARN retry 2 took 31 ms")
                 .print(1202, "b", "INFO stored order-1.")

@@ -35,8 +35,8 @@ class ReproNoteTest {
 
     @AfterEach
     void forget() {
-        System.clearProperty(Launcher.HOME);
-        System.clearProperty(Launcher.COMMAND);
+        System.clearProperty(Launcher.HOME_PROPERTY);
+        System.clearProperty(Launcher.COMMAND_PROPERTY);
     }
 
     @Test
@@ -54,21 +54,21 @@ class ReproNoteTest {
     /// Faultline that was started by its path is not there as `./faultline`.
     @Test
     void theNoteReproducesTheRunInItsOriginalWorkingDirectory() throws Exception {
-        System.setProperty(Launcher.HOME, home.toString());
+        System.setProperty(Launcher.HOME_PROPERTY, home.toString());
         var elsewhere = Files.createDirectory(folder.resolve("else where"));
         var note = note(elsewhere, elsewhere, "./faultline run mine.yaml --seed 7");
         assertThat(output(folder, "sh", note.toString()))
                 .isEqualTo(elsewhere + "\nrun\nmine.yaml\n--seed\n7\n");
         assertThat(Launcher.in(home, "./faultline run x")).isEqualTo("./faultline run x");
-        assertThat(Launcher.reproducing(results, "a\n  reproduce: ./faultline run x\n"))
+        assertThat(Launcher.rewriteReproduceLines(results, "a\n  reproduce: ./faultline run x\n"))
                 .isEqualTo("a\n  reproduce: ../../faultline run x\n");
         assertThat(Launcher.in(results, "./faultline run x")).isEqualTo("../../faultline run x");
     }
 
     @Test
     void aLauncherOnThePathIsInvokedByName() throws IOException {
-        System.setProperty(Launcher.HOME, home.toString());
-        System.setProperty(Launcher.COMMAND, "faultline");
+        System.setProperty(Launcher.HOME_PROPERTY, home.toString());
+        System.setProperty(Launcher.COMMAND_PROPERTY, "faultline");
         assertThat(Launcher.in(results, "./faultline run x")).isEqualTo("faultline run x");
         assertThat(Launcher.in(results, "./faultlines x")).isEqualTo("./faultlines x");
     }

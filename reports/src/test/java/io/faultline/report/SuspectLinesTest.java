@@ -13,10 +13,10 @@ import java.util.List;
 class SuspectLinesTest {
 
     private static ProgramTrace withFault() {
-        return new ProgramTrace("db", "peer").down(1000, "kill", "peer");
+        return new ProgramTrace("db", "peer").outage(1000, "kill", "peer");
     }
 
-    private static PassingRuns passing(int runs, String... lines) {
+    private static PassingRuns passingRuns(int runs, String... lines) {
         var trace = withFault();
         for (int i = 0; i < lines.length; i++) {
             trace.print(2000 + i, "db", lines[i]);
@@ -29,7 +29,7 @@ class SuspectLinesTest {
         return passing;
     }
 
-    private static List<String> ranked(ProgramTrace trace, PassingRuns passing) {
+    private static List<String> rankedLines(ProgramTrace trace, PassingRuns passing) {
         var result = trace.print(9000, "db", "bad").violates("no printed").result();
         return result.comparedWith(passing).evidence().getFirst().suspects().stream()
                 .flatMap(it -> it.lines().stream())
@@ -37,7 +37,7 @@ class SuspectLinesTest {
                 .toList();
     }
 
-    private static ProgramTrace failing() {
+    private static ProgramTrace failingTrace() {
         return withFault()
                 .print(2000, "db", "ERROR lost peer 7")
                 .print(3000, "db", "WARN truncating the log")
@@ -46,13 +46,13 @@ class SuspectLinesTest {
 
     @Test
     void withoutPassingRunsErrorsPrecedeWarnings() {
-        assertThat(ranked(failing(), new PassingRuns()))
+        assertThat(rankedLines(failingTrace(), new PassingRuns()))
                 .containsExactly("ERROR lost peer 7", "WARN truncating the log");
     }
 
     @Test
     void anErrorThatPassingRunsHaveTooIsNoSuspect() {
-        assertThat(ranked(failing(), passing(20, "ERROR lost peer 3")))
+        assertThat(rankedLines(failingTrace(), passingRuns(20, "ERROR lost peer 3")))
                 .containsExactly(
                         "[0/20] WARN truncating the log", "[0/20] INFO skipping the journal");
     }
@@ -66,7 +66,7 @@ class SuspectLinesTest {
                         .print(2000, "db", "\tat Server.main(Server.java:3)")
                         .print(2000, "db", "Caused by: java.io.IOException: bad epoch");
 
-        assertThat(ranked(trace, passing(20, "ERROR cannot start")))
+        assertThat(rankedLines(trace, passingRuns(20, "ERROR cannot start")))
                 .containsExactly("[0/20] ERROR cannot start\n    java.io.IOException: bad epoch");
     }
 
@@ -79,7 +79,7 @@ class SuspectLinesTest {
                         .print(2000, "db", "  File \"app.py\", line 3, in main")
                         .print(2000, "db", "OperationalError: FATAL: starting up");
 
-        assertThat(ranked(trace, new PassingRuns()))
+        assertThat(rankedLines(trace, new PassingRuns()))
                 .containsExactly(
                         "ERROR: checkpoint failed\n    OperationalError: FATAL: starting up");
     }
@@ -92,7 +92,7 @@ class SuspectLinesTest {
                         .print(2000, "db", "java.net.SocketException: Connection reset")
                         .print(3000, "db", "WARN truncating the log");
 
-        assertThat(ranked(trace, new PassingRuns())).startsWith("WARN truncating the log");
+        assertThat(rankedLines(trace, new PassingRuns())).startsWith("WARN truncating the log");
     }
 
     @Test
@@ -106,7 +106,8 @@ class SuspectLinesTest {
             passing.add(trace.result().logProfile().orElseThrow().templates());
         }
 
-        assertThat(ranked(withFault().print(2000, "db", "INFO hello stranger"), passing)).isEmpty();
+        assertThat(rankedLines(withFault().print(2000, "db", "INFO hello stranger"), passing))
+                .isEmpty();
     }
 
     @Test

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 public final class Tab implements AutoCloseable {
 
     private static final int HEIGHT = 900;
-    private static final int MOST_SECONDS = 60;
-    private static final int MOST_HEIGHT = 30_000;
+    private static final int TIMEOUT_SECONDS = 60;
+    private static final int MAX_HEIGHT = 30_000;
 
     /// The keys that are no letters, by their numbers in the protocol.
-    private static final Map<String, Integer> KEYS =
+    private static final Map<String, Integer> KEY_CODES =
             Map.ofEntries(
                     Map.entry("Tab", 9),
                     Map.entry("Enter", 13),
@@ -43,7 +43,7 @@ public final class Tab implements AutoCloseable {
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
-    private String checks;
+    private String checksScript;
 
     Tab(Browser browser, String target, String session, int width) {
         this.browser = browser;
@@ -61,7 +61,7 @@ public final class Tab implements AutoCloseable {
         call("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
         call("Emulation.setScriptExecutionDisabled", Map.of("value", !hasScripts));
         call("Page.navigate", Map.of("url", file.toUri().toString()));
-        loaded.orTimeout(MOST_SECONDS, TimeUnit.SECONDS).join();
+        loaded.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     private void resize(int height) {
@@ -71,7 +71,7 @@ public final class Tab implements AutoCloseable {
     }
 
     /// Takes note of what happens in this tab.
-    void hear(String from, JsonNode message) {
+    void onMessage(String from, JsonNode message) {
         if (!from.equals(session)) {
             return;
         }
@@ -119,30 +119,30 @@ public final class Tab implements AutoCloseable {
     }
 
     /// What lies outside of the page or of the element around it, and cannot be scrolled to.
-    public List<String> cutOff() {
+    public List<String> clippedElements() {
         return check("cutOff()");
     }
 
     /// Texts that stand out too little from what is behind them: less than 4.5 to 1.
-    public List<String> faint() {
+    public List<String> lowContrastTexts() {
         int height = evaluate("document.documentElement.scrollHeight").intValue();
         // Only what is inside the window can be asked what is behind it.
-        resize(Math.min(MOST_HEIGHT, height));
+        resize(Math.min(MAX_HEIGHT, height));
         var faint = check("faint(4.5)");
         resize(HEIGHT);
         return faint;
     }
 
     private List<String> check(String call) {
-        if (checks == null) {
+        if (checksScript == null) {
             try (var in = Tab.class.getResourceAsStream("checks.js")) {
-                checks = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                checksScript = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
         var found = new ArrayList<String>();
-        evaluate("(() => {" + checks + "; return " + call + "})()")
+        evaluate("(() => {" + checksScript + "; return " + call + "})()")
                 .forEach(one -> found.add(one.stringValue()));
         return found;
     }
@@ -158,7 +158,7 @@ public final class Tab implements AutoCloseable {
     }
 
     private void press(String key, int modifiers) {
-        int code = KEYS.getOrDefault(key, 0);
+        int code = KEY_CODES.getOrDefault(key, 0);
         var text = code == 0 ? key : "Enter".equals(key) ? "\r" : "";
         for (var type : List.of(text.isEmpty() ? "rawKeyDown" : "keyDown", "keyUp")) {
             call(
@@ -180,42 +180,42 @@ public final class Tab implements AutoCloseable {
 
     /// Presses the mouse at a share of the width of an element, and lets it go at another.
     public void drag(String selector, double from, double to) {
-        var box = box(selector);
+        var box = boundingBox(selector);
         double y = box.get("y").doubleValue();
-        mouse("mouseMoved", x(box, from), y, 0);
-        mouse("mousePressed", x(box, from), y, 0);
+        sendMouseEvent("mouseMoved", x(box, from), y, 0);
+        sendMouseEvent("mousePressed", x(box, from), y, 0);
         if (from != to) {
-            mouse("mouseMoved", x(box, (from + to) / 2), y, 0);
-            mouse("mouseMoved", x(box, to), y, 0);
+            sendMouseEvent("mouseMoved", x(box, (from + to) / 2), y, 0);
+            sendMouseEvent("mouseMoved", x(box, to), y, 0);
         }
-        mouse("mouseReleased", x(box, to), y, 0);
+        sendMouseEvent("mouseReleased", x(box, to), y, 0);
     }
 
     /// Points at a share of the width of an element.
-    public void point(String selector, double at) {
-        var box = box(selector);
-        mouse("mouseMoved", x(box, at), box.get("y").doubleValue(), 0);
+    public void hover(String selector, double at) {
+        var box = boundingBox(selector);
+        sendMouseEvent("mouseMoved", x(box, at), box.get("y").doubleValue(), 0);
     }
 
     /// Turns the wheel over an element, away from the reader if it is negative.
     public void wheel(String selector, double at, int pixels) {
-        var box = box(selector);
+        var box = boundingBox(selector);
         // The browser answers before the page has heard of it, where its listeners are passive.
         evaluate(
                 "void (wheelHeard = new Promise(r => addEventListener('wheel', r, {once: true})))");
-        mouse("mouseWheel", x(box, at), box.get("y").doubleValue(), pixels);
+        sendMouseEvent("mouseWheel", x(box, at), box.get("y").doubleValue(), pixels);
         evaluate("wheelHeard.then(() => 0)");
     }
 
     /// Moves two fingers over an element, from shares of its width to others.
     public void pinch(String selector, double[] from, double[] to) {
-        var box = box(selector);
-        touch("touchStart", box, from);
-        touch("touchMove", box, to);
+        var box = boundingBox(selector);
+        sendTouchEvent("touchStart", box, from);
+        sendTouchEvent("touchMove", box, to);
         call("Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
     }
 
-    private void touch(String type, JsonNode box, double... at) {
+    private void sendTouchEvent(String type, JsonNode box, double... at) {
         var points = new ArrayList<Map<String, Object>>();
         for (int i = 0; i < at.length; i++) {
             points.add(Map.of("id", i, "x", x(box, at[i]), "y", box.get("y").doubleValue()));
@@ -227,7 +227,7 @@ public final class Tab implements AutoCloseable {
         return box.get("x").doubleValue() + share * box.get("width").doubleValue();
     }
 
-    private JsonNode box(String selector) {
+    private JsonNode boundingBox(String selector) {
         return evaluate(
                 "(() => { const e = document.querySelector('"
                         + selector
@@ -236,7 +236,7 @@ public final class Tab implements AutoCloseable {
                         + " return {x: r.left, y: r.top + r.height / 2, width: r.width} })()");
     }
 
-    private void mouse(String type, double x, double y, int wheel) {
+    private void sendMouseEvent(String type, double x, double y, int wheel) {
         call(
                 "Input.dispatchMouseEvent",
                 Map.of(
@@ -253,7 +253,7 @@ public final class Tab implements AutoCloseable {
     }
 
     /// Writes a picture of the whole page, or of its window, as PNG.
-    public Path picture(Path file, boolean whole) {
+    public Path screenshot(Path file, boolean whole) {
         var picture = call("Page.captureScreenshot", Map.of("captureBeyondViewport", whole));
         try {
             return Files.write(file, Base64.getDecoder().decode(picture.get("data").stringValue()));
@@ -264,6 +264,6 @@ public final class Tab implements AutoCloseable {
 
     @Override
     public void close() {
-        browser.forget(this, target);
+        browser.closeTab(this, target);
     }
 }

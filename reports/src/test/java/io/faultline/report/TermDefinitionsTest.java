@@ -9,7 +9,7 @@ import java.util.Map;
 
 class TermDefinitionsTest {
 
-    private static final TermDefinitions MEANING =
+    private static final TermDefinitions DEFINITIONS =
             new TermDefinitions(
                     Map.of(
                             "all-healthy", "all partitions are healthy",
@@ -25,7 +25,7 @@ class TermDefinitionsTest {
         "no-write-lost, No write is lost",
     })
     void builtInCheckNamesHaveADefinition(String name, String beginning) {
-        assertThat(MEANING.of(name))
+        assertThat(DEFINITIONS.of(name))
                 .hasValueSatisfying(text ->
                         assertThat(text)
                                 .startsWith(beginning == null ? "" : beginning)
@@ -35,6 +35,6 @@ class TermDefinitionsTest {
     @ParameterizedTest
     @CsvSource({"faults took effect", "my.metric p99<1s", "''"})
     void unknownNamesHaveNoDefinition(String name) {
-        assertThat(MEANING.of(name)).isEmpty();
+        assertThat(DEFINITIONS.of(name)).isEmpty();
     }
 }

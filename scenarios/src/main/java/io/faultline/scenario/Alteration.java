@@ -56,7 +56,7 @@ public record Alteration(
     Scenario applyTo(Scenario scenario) {
         var altered = scenario;
         for (var habit : habits) {
-            altered = habit.leftOutOf(altered);
+            altered = habit.disableIn(altered);
         }
         return altered;
     }

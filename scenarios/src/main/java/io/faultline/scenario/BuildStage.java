@@ -44,14 +44,14 @@ final class BuildStage {
                     "libraries",
                     "classPath");
 
-    private final SettingLocations places;
+    private final SettingLocations locations;
     private final BuildEnvironment environment;
     private final Problems problems = new Problems();
 
     /// @param folder the directory of the scenario file
-    BuildStage(Programs programs, SettingLocations places, Optional<Path> folder) {
+    BuildStage(Programs programs, SettingLocations locations, Optional<Path> folder) {
         var projects = programs.projects().values().stream().map(it -> Path.of(it.directory()));
-        this.places = places;
+        this.locations = locations;
         this.environment =
                 new BuildEnvironment(
                         System.getenv(), Stream.concat(projects, folder.stream()).toList());
@@ -70,7 +70,7 @@ final class BuildStage {
                 .flatMap(ProgramCode::allVersions)
                 .forEach(it ->
                         it.fetchImage()
-                                .ifPresent(mistake -> problems.add(imagePlace(it), mistake)));
+                                .ifPresent(mistake -> problems.add(imageLocation(it), mistake)));
         failOnProblems();
         var programs =
                 RecordCopier.in(
@@ -80,7 +80,8 @@ final class BuildStage {
                                 .startDate()
                                 .or(() -> ImageDates.startDate(completed.code().stream())));
         var shared = programs.libraries();
-        if (resolve(() -> Libraries.of(shared).stream(), places.of("programs.libraries"))) {
+        if (resolveLibraries(
+                () -> Libraries.of(shared).stream(), locations.of("programs.libraries"))) {
             for (var code : programs.code()) {
                 code.allVersions().forEach(this::buildCode);
                 code.allVersions().forEach(it -> prepareImage(it, programs));
@@ -90,11 +91,12 @@ final class BuildStage {
         clients.map(Clients::clients)
                 .orElse(Map.of())
                 .forEach((name, client) ->
-                        resolve(
+                        resolveLibraries(
                                 () ->
                                         DriverClassPath.libraries(
-                                                client, new ClientServers(programs::whole)),
-                                places.of("clients." + name)));
+                                                client,
+                                                new ClientServers(programs::resolvedSettings)),
+                                locations.of("clients." + name)));
         failOnProblems();
         return programs;
     }
@@ -109,7 +111,9 @@ final class BuildStage {
                             new ProjectModules(project).module(environment, progress);
                         }
                     } catch (IllegalArgumentException e) {
-                        problems.add(places.near(path + ".project.directory"), e.getMessage());
+                        problems.add(
+                                locations.nearestPosition(path + ".project.directory"),
+                                e.getMessage());
                     }
                 });
         failOnProblems();
@@ -119,7 +123,7 @@ final class BuildStage {
         if (program.project().isPresent() && program.main().isEmpty() && program.like().isEmpty()) {
             var mains = new ProjectModules(program.project().get()).module().mainClasses();
             problems.add(
-                    places.near("programs." + name + ".project.directory"),
+                    locations.nearestPosition("programs." + name + ".project.directory"),
                     mains.isEmpty()
                             ? "the project has no class with a main method; set main"
                             : "the project has several main classes; set main to one of "
@@ -128,42 +132,44 @@ final class BuildStage {
     }
 
     private void buildCode(ProgramCode code) {
-        var path = path(code);
-        var libraries = first(LIBRARY_KEYS.stream().map(key -> path + "." + key));
-        if (resolve(() -> code.libraries().stream(), libraries)) {
-            first(CODE_KEYS.stream().map(key -> path + "." + key))
-                    .ifPresent(place -> code.mistake().ifPresent(it -> problems.add(place, it)));
+        var path = settingPath(code);
+        var libraries = firstLocation(LIBRARY_KEYS.stream().map(key -> path + "." + key));
+        if (resolveLibraries(() -> code.libraries().stream(), libraries)) {
+            firstLocation(CODE_KEYS.stream().map(key -> path + "." + key))
+                    .ifPresent(place ->
+                            code.validationError().ifPresent(it -> problems.add(place, it)));
         }
     }
 
     private void prepareImage(ProgramCode code, Programs programs) {
-        code.imageMistake(
+        code.imageError(
                         programs.hosts(code.name()),
                         programs.startDate().map(StartDateSetting::instant))
-                .ifPresent(it -> problems.add(imagePlace(code), it));
+                .ifPresent(it -> problems.add(imageLocation(code), it));
     }
 
-    private Place imagePlace(ProgramCode code) {
-        return places.near(path(code) + ".image.name");
+    private Place imageLocation(ProgramCode code) {
+        return locations.nearestPosition(settingPath(code) + ".image.name");
     }
 
-    private static String path(ProgramCode code) {
+    private static String settingPath(ProgramCode code) {
         return "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
     }
 
     private void checkAgents(ProgramCode code, ProgramLaunch launch) {
         var own = "programs." + code.name();
         var paths = Stream.of(own + ".jvmOptions", own + ".environment", "programs.jvmOptions");
-        var place = first(paths).orElse(places.near(own));
+        var place = firstLocation(paths).orElse(locations.nearestPosition(own));
         code.allVersions()
-                .flatMap(version -> version.agentMistake(launch).stream())
+                .flatMap(version -> version.agentError(launch).stream())
                 .forEach(problem -> problems.add(place, problem));
     }
 
     /// Returns whether Maven could resolve all libraries.
     ///
     /// @param setting where to report a failure; empty if the libraries are inherited
-    private boolean resolve(Supplier<Stream<Libraries>> libraries, Optional<Place> setting) {
+    private boolean resolveLibraries(
+            Supplier<Stream<Libraries>> libraries, Optional<Place> setting) {
         try {
             libraries.get().forEach(it -> it.classPath(environment));
             return true;
@@ -173,8 +179,8 @@ final class BuildStage {
         }
     }
 
-    private Optional<Place> first(Stream<String> paths) {
-        return paths.flatMap(path -> places.of(path).stream()).findFirst();
+    private Optional<Place> firstLocation(Stream<String> paths) {
+        return paths.flatMap(path -> locations.of(path).stream()).findFirst();
     }
 
     private void failOnProblems() {

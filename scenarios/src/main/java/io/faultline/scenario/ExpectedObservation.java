@@ -169,11 +169,11 @@ public record ExpectedObservation(
     }
 
     private long disagreement(Trace.Entry entry) {
-        return -pattern.agreements(Aside.open(entry.what()));
+        return -pattern.agreements(Aside.unwrap(entry.what()));
     }
 
     private String described(Trace.Entry entry) {
-        return pattern.asSeenIn(Aside.open(entry.what()))
+        return pattern.asSeenIn(Aside.unwrap(entry.what()))
                 + by.map(_ -> " by " + entry.actor()).orElse("")
                 + " at "
                 + entry.time();

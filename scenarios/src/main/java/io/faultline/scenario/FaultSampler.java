@@ -21,7 +21,7 @@ import java.util.Optional;
 /// random fault injection), for a search planner that chooses the times and target hosts itself.
 public final class FaultSampler {
 
-    private static final double SLOWER = 1000;
+    private static final double MAX_SLOWDOWN_FACTOR = 1000;
 
     private final Scenario scenario;
     private final Swarm swarm;
@@ -41,7 +41,7 @@ public final class FaultSampler {
     }
 
     /// The maximum number of generated entries in a plan.
-    public int limit() {
+    public int maxGeneratedFaults() {
         return swarm.faults();
     }
 
@@ -61,17 +61,17 @@ public final class FaultSampler {
     }
 
     /// Whether a fault of this kind ends processes without warning.
-    public static boolean isLethal(String kind) {
+    public static boolean killsProcesses(String kind) {
         return kind.equals(Kind.name(Kill.class)) || kind.equals(Kind.name(Crash.class));
     }
 
     /// Whether programs restart when a fault of this kind ends.
-    public static boolean isRestart(String kind) {
-        return isLethal(kind) || kind.equals(Kind.name(GracefulStop.class));
+    public static boolean restartsPrograms(String kind) {
+        return killsProcesses(kind) || kind.equals(Kind.name(GracefulStop.class));
     }
 
     /// The faults that the scenario lists explicitly, for a run with this seed.
-    public List<PlannedFault> ownFaults(long seed) {
+    public List<PlannedFault> explicitFaults(long seed) {
         return swarm.own(scenario.withSeed(seed));
     }
 
@@ -82,7 +82,7 @@ public final class FaultSampler {
 
     /// Retargets an outage at one host that has the role when it starts. Other faults are
     /// unchanged.
-    public Fault aimedAt(String role, Fault fault) {
+    public Fault retargetToRole(String role, Fault fault) {
         var holder =
                 RecordCopier.in(
                         Selector.of(targets()),
@@ -102,15 +102,17 @@ public final class FaultSampler {
             String kind, List<NodeId> victims, double strength, RandomStream random) {
         return new Draw(scenario, strength * swarm.strength().value(), random)
                 .fault(Names.kinds(Fault.class).get(kind), victims)
-                .map(it -> it instanceof SlowDisk slow ? slower(slow, random) : it);
+                .map(it -> it instanceof SlowDisk slow ? amplifySlowDisk(slow, random) : it);
     }
 
     /// Amplifies a slow disk. With a swarm's factors an fsync still takes only milliseconds, too
     /// short to overlap another fault or a timeout.
-    private Fault slower(SlowDisk slow, RandomStream random) {
+    private Fault amplifySlowDisk(SlowDisk slow, RandomStream random) {
         double factor =
                 slow.factor()
-                        * StrictMath.pow(SLOWER, swarm.strength().value() * random.nextUniform());
+                        * StrictMath.pow(
+                                MAX_SLOWDOWN_FACTOR,
+                                swarm.strength().value() * random.nextUniform());
         return new SlowDisk(slow.nodes(), StrictMath.ceil(factor));
     }
 }

@@ -55,11 +55,11 @@ public final class FormerDefaults {
         return VERSIONS.stream()
                 .filter(version -> version.name().equals(apiVersion))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(unknown(apiVersion)));
+                .orElseThrow(() -> new IllegalArgumentException(unknownVersionMessage(apiVersion)));
     }
 
     /// Returns the error message for an unknown version.
-    public static String unknown(String apiVersion) {
+    public static String unknownVersionMessage(String apiVersion) {
         return "unknown apiVersion '%s'; Faultline supports %s"
                 .formatted(
                         apiVersion,

@@ -158,7 +158,7 @@ public record Judge(Scenario scenario) {
         var measuring = new Measuring(course);
         var frame = frame(scenario).endedAt(end);
         Arrays.stream(Metrics.values())
-                .filter(metric -> hasPartitions() || ShardlessChecks.isMeasured(metric.key()))
+                .filter(metric -> hasPartitions() || ShardlessChecks.isGenericMetric(metric.key()))
                 .forEach(measuring::add);
         if (frame.ofPrograms()) {
             measuring.addCalls(frame);
@@ -189,7 +189,8 @@ public record Judge(Scenario scenario) {
                 ReplicaGroups.of(programs),
                 serverNames(scenario),
                 programs.hosts().stream()
-                        .filter(it -> ImageProgram.healthCheck(programs.whole(it)).isPresent())
+                        .filter(it ->
+                                ImageProgram.healthCheck(programs.resolvedSettings(it)).isPresent())
                         .collect(Collectors.toSet()),
                 clients.keySet().stream()
                         .collect(
@@ -223,7 +224,7 @@ public record Judge(Scenario scenario) {
                 scenario.expect().slo(),
                 bound.toString(),
                 offered(),
-                new Supervision(scenario).reacts());
+                new Supervision(scenario).reactsToFailures());
     }
 
     /// What the faults cost the users, if the system is a model with shards.
@@ -258,7 +259,7 @@ public record Judge(Scenario scenario) {
         var rules = Rules.of(scenario.protocol());
         return scenario.workload()
                 .flatMap(Workload::clients)
-                .map(clients -> rules.withPatience(clients.patience()))
+                .map(clients -> rules.withPatience(clients.maxTotalWait()))
                 .orElse(rules);
     }
 
@@ -266,7 +267,8 @@ public record Judge(Scenario scenario) {
     ///
     /// @param course of the run as the controller in charge sees it, which is read afterwards
     TermInvariants check(Course course) {
-        return TermInvariants.watch(course, rules(), InvariantCheck.watched(scenario.expect()));
+        return TermInvariants.watch(
+                course, rules(), InvariantCheck.invariantsToWatch(scenario.expect()));
     }
 
     private boolean hasPartitions() {

@@ -42,17 +42,17 @@ public record ParsedScenario(
 
     /// The setting of the real system that a name from the command line means, if any.
     public Optional<String> systemSetting(String name) {
-        return ScenarioParser.OVERRIDES.setting(tree, name);
+        return ScenarioParser.OVERRIDES.resolveSetting(tree, name);
     }
 
     /// Locates a setting of the real system, or the reference to the configuration file that
     /// contains it. Empty if the setting has its default value.
-    public Optional<Place> placeOfSystemSetting(String name) {
+    public Optional<Place> locateSystemSetting(String name) {
         var raw = SettingLocations.of(tree);
         return ScenarioParser.OVERRIDES
                 .path(tree, name)
                 .flatMap(path -> raw.of(path.replace("\"", "")))
-                .or(() -> raw.of(PresetOverrides.AT + ".file"))
+                .or(() -> raw.of(PresetOverrides.PRESET_PATH + ".file"))
                 .filter(_ -> settings.containsKey(name));
     }
 
@@ -83,9 +83,9 @@ public record ParsedScenario(
     ///
     /// @param changes values by name, as for `--set`; an empty one removes the setting
     /// @throws ScenarioException if the result is invalid
-    public ParsedScenario with(Map<String, Optional<String>> changes) {
+    public ParsedScenario withChanges(Map<String, Optional<String>> changes) {
         var problems = new Problems();
-        return new ScenarioParser().read(edited(changes, problems), folder, problems).build();
+        return new ScenarioParser().read(editedTree(changes, problems), folder, problems).build();
     }
 
     /// The same file with further `--set` options, applied together, and built.
@@ -99,13 +99,14 @@ public record ParsedScenario(
     }
 
     /// The paths of the parameters that nothing refers to after some changes.
-    public List<String> unusedAfter(Map<String, Optional<String>> changes) {
-        return Parameters.unused(edited(changes, new Problems()), ScenarioParser.PARAMS).stream()
+    public List<String> unusedParametersAfter(Map<String, Optional<String>> changes) {
+        return Parameters.unused(editedTree(changes, new Problems()), ScenarioParser.PARAMS)
+                .stream()
                 .map(name -> ScenarioParser.PARAMS + "." + name)
                 .toList();
     }
 
-    private Mapping edited(Map<String, Optional<String>> changes, Problems problems) {
+    private Mapping editedTree(Map<String, Optional<String>> changes, Problems problems) {
         var edited = tree;
         for (var change : changes.entrySet()) {
             edited =

@@ -19,17 +19,17 @@ import java.util.stream.Stream;
 /// file or a server executable.
 ///
 /// @param role how the scenario uses it, such as "classes" or "sources"
-/// @param place an absolute path
-public record ProgramInput(String role, Path place) {
+/// @param path an absolute path
+public record ProgramInput(String role, Path path) {
 
     public ProgramInput {
-        place = place.toAbsolutePath().normalize();
+        path = path.toAbsolutePath().normalize();
     }
 
     /// Lists the inputs of a scenario's programs, and the custom classes visible to this thread.
     public static Stream<ProgramInput> of(Scenario scenario) {
         return Stream.concat(
-                classes(OwnCode.places().stream().map(Path::of).toList()),
+                ofClassPath(OwnCode.places().stream().map(Path::of).toList()),
                 scenario.system() instanceof Programs programs
                         ? ofPrograms(programs)
                         : Stream.empty());
@@ -76,18 +76,18 @@ public record ProgramInput(String role, Path place) {
                     new ProgramInput(
                             Files.isDirectory(it) ? role + "/" + it.getFileName() : role, it));
         }
-        var places = code.givenPlaces();
+        var places = code.givenClassPathEntries();
         var suffix = code.version().map(" of version %s"::formatted).orElse("");
         return Stream.of(
                         code.sourceFiles().map(file -> new ProgramInput("sources", file)),
-                        classes(places),
-                        ProgramLaunch.jarsAround(places)
+                        ofClassPath(places),
+                        ProgramLaunch.jarsBesideLaunchers(places)
                                 .map(jar -> new ProgramInput("classes", jar)))
                 .flatMap(inputs -> inputs)
-                .map(input -> new ProgramInput(input.role() + suffix, input.place()));
+                .map(input -> new ProgramInput(input.role() + suffix, input.path()));
     }
 
-    private static Stream<ProgramInput> classes(List<Path> places) {
+    private static Stream<ProgramInput> ofClassPath(List<Path> places) {
         return new ClassPath(places)
                 .withManifests().stream().map(it -> new ProgramInput("classes", it));
     }

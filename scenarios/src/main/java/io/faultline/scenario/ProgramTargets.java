@@ -41,11 +41,11 @@ import java.util.stream.Stream;
 /// scenario's real programs. For example, it excludes network faults if there is only one host.
 final class ProgramTargets {
 
-    private static final Set<Class<?>> ONLY_FOR_MODELS =
+    private static final Set<Class<?>> MODEL_ONLY_FAULTS =
             Set.of(CoverUp.class, FailingRecovery.class, LyingVotes.class);
 
     /// These need a second host, which need not be a target.
-    private static final Set<Class<?>> ON_LINKS =
+    private static final Set<Class<?>> LINK_FAULTS =
             Set.of(
                     CloggedLink.class,
                     ConnectionBlackhole.class,
@@ -62,7 +62,7 @@ final class ProgramTargets {
                     Swizzle.class);
 
     /// In a smaller ring, every node reaches every other.
-    private static final int SMALLEST_RING = 4;
+    private static final int MIN_RING_SIZE = 4;
 
     private final Scenario scenario;
     private final Programs programs;
@@ -90,7 +90,7 @@ final class ProgramTargets {
 
     private boolean startsInTime(NodeId host) {
         return programs.programOn(host.name())
-                .flatMap(programs::starts)
+                .flatMap(programs::startDelay)
                 .filter(start -> start.compareTo(scenario.phases().chaos()) >= 0)
                 .isEmpty();
     }
@@ -103,7 +103,7 @@ final class ProgramTargets {
     /// Whether any fault of this kind can affect the programs.
     boolean admitsKind(Class<?> kind) {
         var topology = scenario.topology();
-        if (targets.isEmpty() || ONLY_FOR_MODELS.contains(kind)) {
+        if (targets.isEmpty() || MODEL_ONLY_FAULTS.contains(kind)) {
             return false;
         } else if (kind == RegionSplit.class) {
             return topology.regionNames().size() > 1;
@@ -112,7 +112,7 @@ final class ProgramTargets {
         } else if (kind == RackSplit.class) {
             return topology.rackNames().size() > 1;
         } else if (kind == MajoritiesRing.class) {
-            return targets.size() >= SMALLEST_RING;
+            return targets.size() >= MIN_RING_SIZE;
         } else if (kind == Bridge.class) {
             return targets.size() > 1 && hosts.size() > 2;
         } else if (kind == PartialSplit.class) {
@@ -120,18 +120,18 @@ final class ProgramTargets {
         } else if (kind == ThreadStarvation.class) {
             return programs.stepTime().isPositive();
         }
-        return hosts.size() > 1 || !ON_LINKS.contains(kind);
+        return hosts.size() > 1 || !LINK_FAULTS.contains(kind);
     }
 
     /// Whether a fault names only targets, and separates no host from itself.
     boolean admits(Fault fault) {
         return switch (fault) {
-            case Isolation it -> leavesAHost(it.nodes().nodes());
-            case NetworkSplit it -> leavesAHost(it.groups().getFirst());
-            case PartialSplit it -> areApart(it.one(), it.other());
+            case Isolation it -> omitsSomeHost(it.nodes().nodes());
+            case NetworkSplit it -> omitsSomeHost(it.groups().getFirst());
+            case PartialSplit it -> areDisjoint(it.one(), it.other());
             case Bridge it ->
-                    areApart(it.bridge(), it.half())
-                            && leavesAHost(
+                    areDisjoint(it.bridge(), it.half())
+                            && omitsSomeHost(
                                     Stream.of(it.bridge(), it.half())
                                             .flatMap(side -> side.nodes().stream())
                                             .toList());
@@ -145,7 +145,7 @@ final class ProgramTargets {
             return true;
         }
         return from.get().isEmpty() && to.get().isEmpty()
-                ? !leavesAHost(targets)
+                ? !omitsSomeHost(targets)
                 : !from.equals(to) || from.get().nodes().size() > 1;
     }
 
@@ -158,11 +158,11 @@ final class ProgramTargets {
                 .findFirst();
     }
 
-    private boolean leavesAHost(Collection<NodeId> named) {
+    private boolean omitsSomeHost(Collection<NodeId> named) {
         return !named.containsAll(hosts);
     }
 
-    private static boolean areApart(Selector one, Selector other) {
+    private static boolean areDisjoint(Selector one, Selector other) {
         return !one.nodes().isEmpty()
                 && !other.nodes().isEmpty()
                 && Collections.disjoint(one.nodes(), other.nodes());

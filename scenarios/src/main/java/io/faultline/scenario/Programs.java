@@ -94,7 +94,7 @@ public record Programs(
         libraries = List.copyOf(libraries);
         jvmOptions = jvmOptions.map(List::copyOf);
         allowUnsupported = allowUnsupported.map(List::copyOf);
-        allowUnsupported.orElse(List.of()).forEach(Programs::checkFeature);
+        allowUnsupported.orElse(List.of()).forEach(Programs::checkFeatureName);
         if (preemptEvery.filter(steps -> steps < 1).isPresent()) {
             throw new IllegalArgumentException(
                     "preemptEvery must be at least 1; got " + preemptEvery.get());
@@ -117,12 +117,12 @@ public record Programs(
                                                         .formatted(name)
                                                 : ""));
             }
-            whole(name, programs);
+            resolvedSettings(name, programs);
         }
         checkHostnames(programs);
     }
 
-    private static void checkFeature(String name) {
+    private static void checkFeatureName(String name) {
         if (!SupportTables.isKnown(name)) {
             throw new IllegalArgumentException(
                     "allowUnsupported must name features of Linux as the summary does, such as semget or SIOCATMARK; got '%s'"
@@ -192,8 +192,8 @@ public record Programs(
 
     /// The settings of a program, a host or the first host of an alias, including those inherited
     /// through `like`.
-    public ProgramSettings whole(String name) {
-        return whole(
+    public ProgramSettings resolvedSettings(String name) {
+        return resolvedSettings(
                 programOn(name)
                         .orElseGet(() ->
                                 programs.containsKey(name)
@@ -203,14 +203,14 @@ public record Programs(
     }
 
     @Override
-    public Optional<LoadProfile> load(Phases phases, long seed) {
+    public Optional<LoadProfile> loadProfile(Phases phases, long seed) {
         return varyLoad.filter(isOn -> isOn).map(_ -> LoadProfile.of(seed, phases.chaos()));
     }
 
     @Override
     public boolean restarts(String host, int exitCode) {
         return restarts(host)
-                && whole(host).restartOn().orElse(RestartOn.EXIT).includes(exitCode)
+                && resolvedSettings(host).restartOn().orElse(RestartOn.EXIT).includes(exitCode)
                 && !(exitCode == 0 && isOneShot(host));
     }
 
@@ -219,14 +219,14 @@ public record Programs(
         return programs.values().stream()
                 .flatMap(it -> it.dependsOn().orElse(List.of()).stream())
                 .anyMatch(it ->
-                        it.awaited() == HostPolicies.Condition.COMPLETED
+                        it.awaitedCondition() == HostPolicies.Condition.COMPLETED
                                 && hosts(it.program()).contains(host));
     }
 
     @Override
     public boolean restarts(String host) {
         return programOn(host)
-                .map(this::whole)
+                .map(this::resolvedSettings)
                 .filter(it ->
                         it.restartAfter().isPresent()
                                 || it.healthcheck()
@@ -238,7 +238,7 @@ public record Programs(
 
     /// How a program is launched.
     public ProgramLaunch launch(String name) {
-        return launch(name, whole(name));
+        return launch(name, resolvedSettings(name));
     }
 
     /// How a program or host is launched with other settings, such as those of another version.
@@ -259,8 +259,8 @@ public record Programs(
     }
 
     /// Returns an explanation if a program would not start before the run ends.
-    public Optional<String> lateStart(String name, Phases phases) {
-        return whole(name)
+    public Optional<String> lateStartReason(String name, Phases phases) {
+        return resolvedSettings(name)
                 .starts()
                 .map(phases::at)
                 .filter(due -> !due.isBefore(phases.end()))
@@ -275,18 +275,18 @@ public record Programs(
     }
 
     /// When a program starts, counted from the end of the warm-up; empty if before the warm-up.
-    public Optional<Duration> starts(String name) {
-        return whole(name).starts();
+    public Optional<Duration> startDelay(String name) {
+        return resolvedSettings(name).starts();
     }
 
     @Override
     public Optional<ServiceKind> service(String name) {
-        return whole(name).service();
+        return resolvedSettings(name).service();
     }
 
     /// The names of the versions of a program or host, besides the one that it starts with.
     public List<String> versions(String name) {
-        return whole(name).versionNames();
+        return resolvedSettings(name).versionNames();
     }
 
     /// The class path and libraries that the programs share.
@@ -302,7 +302,11 @@ public record Programs(
     /// Where the code of a program comes from, in the version that it starts with.
     public ProgramCode code(String name) {
         return new ProgramCode(
-                name, Optional.empty(), whole(name), source(name), sharedClassPath());
+                name,
+                Optional.empty(),
+                resolvedSettings(name),
+                sourceFile(name),
+                sharedClassPath());
     }
 
     /// The Maven and Gradle projects, by the path of the program or version that names them.
@@ -336,8 +340,8 @@ public record Programs(
 
     /// Returns the source file of a program's main class, or else of a program that it inherits
     /// from through `like`. It shares those classes unless it has its own class path.
-    private Optional<String> source(String name) {
-        var source = whole(name).main().filter(ProgramCode::isSource);
+    private Optional<String> sourceFile(String name) {
+        var source = resolvedSettings(name).main().filter(ProgramCode::isSource);
         for (var at = Optional.of(name); source.isEmpty() && at.isPresent(); ) {
             var program = programs.get(at.get());
             source = program.main().filter(ProgramCode::isSource);
@@ -346,7 +350,8 @@ public record Programs(
         return source;
     }
 
-    private static ProgramSettings whole(String name, Map<String, ProgramSettings> programs) {
+    private static ProgramSettings resolvedSettings(
+            String name, Map<String, ProgramSettings> programs) {
         var seen = new TreeSet<String>();
         var settings = programs.get(name);
         for (var like = settings.like(); like.isPresent(); like = settings.like()) {
@@ -359,7 +364,7 @@ public record Programs(
             if (!seen.add(like.get())) {
                 throw new IllegalArgumentException(name + " inherits from itself through 'like'");
             }
-            settings = settings.besides(other);
+            settings = settings.mergedOver(other);
         }
         return settings;
     }

@@ -41,7 +41,7 @@ public final class ReplicaGroups {
                     var key =
                             own.replicas().orElse(1) > 1
                                     ? List.of(name)
-                                    : code(programs.whole(name), name);
+                                    : codeIdentity(programs.resolvedSettings(name), name);
                     groups.computeIfAbsent(key, _ -> new ArrayList<>())
                             .addAll(programs.hosts(name));
                 });
@@ -49,10 +49,10 @@ public final class ReplicaGroups {
     }
 
     /// Two services without replicas are separate installations.
-    private static List<?> code(ProgramSettings settings, String name) {
+    private static List<?> codeIdentity(ProgramSettings settings, String name) {
         if (settings.service().isPresent()
                 || settings.image()
-                        .flatMap(ImageSettings::server)
+                        .flatMap(ImageSettings::impliedServiceKind)
                         .filter(it -> it != ServiceKind.ETCD)
                         .isPresent()) {
             return List.of(name);
@@ -63,7 +63,7 @@ public final class ReplicaGroups {
             return List.of(
                     settings.image().get().name(),
                     settings.entrypoint(),
-                    settings.image().get().server().isPresent() ? List.of() : words);
+                    settings.image().get().impliedServiceKind().isPresent() ? List.of() : words);
         }
         var significant =
                 words.isEmpty() || !isInterpreter(words.getFirst())

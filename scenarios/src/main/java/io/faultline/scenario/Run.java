@@ -215,7 +215,7 @@ public record Run(Result result, SimulationOutput remains) {
                         measurements,
                         judge.ownMetrics(),
                         findings,
-                        new UnexpectedFindings(finished).reported(),
+                        new UnexpectedFindings(finished).findingsToReport(),
                         RunChecks.verdict(finished),
                         Judge.DEFINITIONS,
                         scenario.topology().places(),
@@ -246,9 +246,9 @@ public record Run(Result result, SimulationOutput remains) {
                 judgements.stream()
                         .filter(it -> it.check().equals(CheckKind.STARTUP.id()))
                         .map(it ->
-                                StartupFailure.withoutError(
+                                StartupFailure.ofCleanExit(
                                         trace, trace.get(it.witness().orElseThrow())));
-        return Stream.concat(StartupFailure.all(trace).stream(), withoutError)
+        return Stream.concat(StartupFailure.findAll(trace).stream(), withoutError)
                 .filter(start -> judgements.contains(start.judgement()) && limitation().isEmpty())
                 .findFirst();
     }

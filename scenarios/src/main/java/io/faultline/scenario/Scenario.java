@@ -167,7 +167,7 @@ public record Scenario(
                 .orElse(this)
                 .phases
                 .end()
-                .plus(clients.map(it -> it.longestSettling(true)).orElse(Duration.ZERO));
+                .plus(clients.map(it -> it.maxSettleTime(true)).orElse(Duration.ZERO));
     }
 
     /// The same scenario with the verify phase of a run that has waited for missing writes.

@@ -15,10 +15,10 @@ import java.util.LinkedHashMap;
 public record ScenarioPage(Scenario scenario, String text, String command) {
 
     public String html() {
-        return CampaignHtml.page("scenario: " + scenario.name(), this::fill);
+        return CampaignHtml.page("scenario: " + scenario.name(), this::writeBody);
     }
 
-    private void fill(Html html) {
+    private void writeBody(Html html) {
         new Banner(
                         "neutral",
                         '◇',
@@ -27,26 +27,28 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
                         scenario.name(),
                         scenario.about().orElse("No description."))
                 .write(new LinkedHashMap<>(), html);
-        CampaignHtml.section("Initial placement", html);
+        CampaignHtml.writeSectionHeading("Initial placement", html);
         SimulationRunner.of(scenario)
                 .initialPlacement(scenario.drawn())
-                .ifPresentOrElse(map -> CampaignHtml.cluster(map, html), () -> nodes(html));
-        CampaignHtml.section("Scenario file", html);
+                .ifPresentOrElse(
+                        map -> CampaignHtml.writeClusterDiagram(map, html), () -> writeNodes(html));
+        CampaignHtml.writeSectionHeading("Scenario file", html);
         html.raw("<div class=\"card\">");
-        CampaignHtml.text("the scenario", text, html);
+        CampaignHtml.writeCopyableText("the scenario", text, html);
         html.raw("</div>\n");
-        CampaignHtml.section("Next steps", html);
+        CampaignHtml.writeSectionHeading("Next steps", html);
         html.raw("<div class=\"card\">");
-        CampaignHtml.command("Run", command, html);
+        CampaignHtml.writeCommand("Run", command, html);
         html.raw("</div>\n");
     }
 
     /// Lists the nodes of a system that has programs or no shards.
-    private void nodes(Html html) {
+    private void writeNodes(Html html) {
         var topology = scenario.topology();
         html.raw("<div class=\"card\">");
-        var table = html.table("", topology.nodeIds()).text("Node", "Region", "Zone", "Rack");
-        table.rows(node -> {
+        var table =
+                html.table("", topology.nodeIds()).textColumns("Node", "Region", "Zone", "Rack");
+        table.writeRows(node -> {
             var place = topology.location(node);
             html.element("td", node.name());
             html.element("td", place.region());

@@ -129,7 +129,7 @@ public final class ScenarioParser {
         var inputs = new DataFiles(folder, problems, remarks);
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
-        var preset = Presets.fill(filled, inputs);
+        var preset = Presets.expandPreset(filled, inputs);
         var system = version.isNewest() ? withPrograms(preset, inputs) : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
@@ -137,12 +137,12 @@ public final class ScenarioParser {
         if (!problems.isEmpty()) {
             throw ScenarioException.invalid(problems);
         }
-        PermanentCrashWarning.remark(scenario.orElseThrow()).ifPresent(remarks);
+        PermanentCrashWarning.warningFor(scenario.orElseThrow()).ifPresent(remarks);
         return new ParsedScenario(
                 scenario.orElseThrow(),
                 SettingLocations.of(whole),
                 binder.implied(),
-                Presets.given(filled, folder),
+                Presets.givenParameters(filled, folder),
                 changed,
                 folder);
     }
@@ -151,9 +151,9 @@ public final class ScenarioParser {
     private static Mapping withPrograms(Mapping scenario, DataFiles inputs) {
         var composed =
                 new ComposePrograms(inputs, System.getenv())
-                        .fill(scenario)
+                        .expandCompose(scenario)
                         .orElseThrow(() -> ScenarioException.invalid(inputs.problems()));
-        return ClientDefaults.fill(new ProgramPaths(inputs).fill(composed));
+        return ClientDefaults.applyDefaults(new ProgramPaths(inputs).preprocess(composed));
     }
 
     /// The version of the format that a file is of; the newest if it says none that there is.
@@ -171,7 +171,7 @@ public final class ScenarioParser {
                         API_VERSION,
                         new Scalar(
                                 scenario.get(API_VERSION).get().place(),
-                                version.today(),
+                                version.newestName(),
                                 Yaml.Type.TEXT))
                 : scenario;
     }

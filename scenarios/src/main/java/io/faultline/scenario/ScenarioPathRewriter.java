@@ -28,19 +28,19 @@ public final class ScenarioPathRewriter {
     private ScenarioPathRewriter() {}
 
     /// Makes the paths relative to a directory, for saving the scenario there.
-    public static String into(Path folder, String scenario) {
-        return changed(scenario, places -> ClassPath.seenFrom(folder, places));
+    public static String toRelative(Path folder, String scenario) {
+        return rewritePaths(scenario, places -> ClassPath.relativeTo(folder, places));
     }
 
     /// Makes the paths absolute in a scenario that was read from a directory.
-    public static String outOf(Path folder, String scenario) {
-        return changed(scenario, places -> ClassPath.inFull(places, folder));
+    public static String toAbsolute(Path folder, String scenario) {
+        return rewritePaths(scenario, places -> ClassPath.toAbsolute(places, folder));
     }
 
     /// The paths and class paths that the programs of a scenario name.
     public static List<String> paths(String scenario) {
         var paths = new ArrayList<String>();
-        changed(
+        rewritePaths(
                 scenario,
                 path -> {
                     paths.add(path);
@@ -49,7 +49,7 @@ public final class ScenarioPathRewriter {
         return paths;
     }
 
-    private static String changed(String scenario, UnaryOperator<String> places) {
+    private static String rewritePaths(String scenario, UnaryOperator<String> places) {
         if (!scenario.contains("\n" + PROGRAMS + ":")
                 || !(YamlReader.read("", scenario, new Problems()).orElse(null)
                         instanceof Mapping whole)
@@ -61,53 +61,57 @@ public final class ScenarioPathRewriter {
                         .takeWhile(line -> line.startsWith("#"))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
-        var changed = changed(agents(programs, places), "classPath", places);
+        var changed = rewritePaths(rewriteAgentPaths(programs, places), "classPath", places);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
-                var explicit = ProgramPaths.withDefaultDirectory(agents(program, places));
-                changed = changed.with(entry.name(), program(explicit, places));
+                var explicit =
+                        ProgramPaths.withDefaultDirectory(rewriteAgentPaths(program, places));
+                changed = changed.with(entry.name(), rewriteProgramPaths(explicit, places));
             }
         }
         return comments + YamlWriter.write(whole.with(PROGRAMS, changed));
     }
 
-    private static Mapping agents(Mapping settings, UnaryOperator<String> places) {
+    private static Mapping rewriteAgentPaths(Mapping settings, UnaryOperator<String> places) {
         return new AgentPaths(places).in(settings);
     }
 
-    private static Mapping program(Mapping given, UnaryOperator<String> places) {
+    private static Mapping rewriteProgramPaths(Mapping given, UnaryOperator<String> places) {
         var program =
                 new ImagePaths((path, _) ->
                         places.apply(path.replace("$$", "$")).replace("$", "$$"))
                         .in(given);
         var files =
                 program.get("files").orElse(null) instanceof Mapping own
-                        ? program.with("files", changed(own, "folder", places))
-                        : changed(program, "files", places);
+                        ? program.with("files", rewritePaths(own, "folder", places))
+                        : rewritePaths(program, "files", places);
         if (files.get("server").orElse(null) instanceof Mapping server) {
-            files = files.with("server", changed(changed(server, "path", places), "init", places));
+            files =
+                    files.with(
+                            "server",
+                            rewritePaths(rewritePaths(server, "path", places), "init", places));
         }
         if (files.get("versions").orElse(null) instanceof Mapping versions) {
             var changed = versions;
             for (var entry : versions.entries()) {
                 if (entry.value() instanceof Mapping version) {
-                    changed = changed.with(entry.name(), program(version, places));
+                    changed = changed.with(entry.name(), rewriteProgramPaths(version, places));
                 }
             }
             files = files.with("versions", changed);
         }
         var built =
                 files.get("project").orElse(null) instanceof Mapping project
-                        ? files.with("project", changed(project, "directory", places))
-                        : changed(files, "project", places);
-        return changed(
-                changed(changed(built, "directory", places), "classPath", places),
+                        ? files.with("project", rewritePaths(project, "directory", places))
+                        : rewritePaths(files, "project", places);
+        return rewritePaths(
+                rewritePaths(rewritePaths(built, "directory", places), "classPath", places),
                 "main",
                 main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
     }
 
     /// Rewrites one path. Scenarios escape a dollar sign by doubling it.
-    private static Mapping changed(Mapping mapping, String key, UnaryOperator<String> change) {
+    private static Mapping rewritePaths(Mapping mapping, String key, UnaryOperator<String> change) {
         if (!(mapping.get(key).orElse(null) instanceof Scalar(var place, var text, var type))) {
             return mapping;
         }

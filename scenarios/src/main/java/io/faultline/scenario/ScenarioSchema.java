@@ -73,7 +73,7 @@ public final class ScenarioSchema {
             programsAreASystem(schema);
             clientsHaveDefaults(schema);
         }
-        return RecordJson.text(schema);
+        return RecordJson.toIndentedJson(schema);
     }
 
     /// Has editors complete invariants, verdicts and milestones. Any other name may still be one of
@@ -188,7 +188,7 @@ public final class ScenarioSchema {
         choices.add(Map.of("enum", Presets.names()));
         Presets.names().forEach(name -> choices.add(withParameters(name)));
         preset.put("anyOf", choices);
-        properties.put(Presets.KEY, preset);
+        properties.put(Presets.PRESET_KEY, preset);
     }
 
     /// A preset may have settings of its system, by the names that its own files have.

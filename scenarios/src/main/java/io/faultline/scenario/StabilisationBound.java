@@ -89,7 +89,7 @@ public record StabilisationBound(List<Term> terms) {
     private static StabilisationBound sum(Scenario scenario) {
         var terms = new ArrayList<Term>();
         var protocol = scenario.protocol();
-        var vacancy = protocol.leadership().vacancy();
+        var vacancy = protocol.leadership().maxLeaderlessTime();
         if (vacancy.isPositive()) {
             terms.add(new Term("leader", vacancy));
         }
@@ -120,7 +120,7 @@ public record StabilisationBound(List<Term> terms) {
     private static Duration members(Topology topology, Protocol protocol) {
         int onNode = Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
         return protocol.members()
-                .map(members -> members.longestReturn(onNode * topology.entities()))
+                .map(members -> members.maxRejoinTime(onNode * topology.entities()))
                 .orElse(Duration.ZERO);
     }
 

@@ -13,36 +13,38 @@ public enum SuppressibleBehaviour {
     /// Members elect their leader. Without elections, the fixed coordinator leads.
     ELECTIONS {
         @Override
-        Scenario leftOutOf(Scenario scenario) {
-            return of(scenario, RecordCopier.in(scenario.protocol(), "leadership", new Fixed()));
+        Scenario disableIn(Scenario scenario) {
+            return withProtocol(
+                    scenario, RecordCopier.in(scenario.protocol(), "leadership", new Fixed()));
         }
     },
     /// Members stop themselves.
     SELF_STOPS {
         @Override
-        Scenario leftOutOf(Scenario scenario) {
-            return of(scenario, RecordCopier.in(scenario.protocol(), "members", Optional.empty()));
+        Scenario disableIn(Scenario scenario) {
+            return withProtocol(
+                    scenario, RecordCopier.in(scenario.protocol(), "members", Optional.empty()));
         }
     },
     /// Clients retry and hedge requests.
     REPETITIONS {
         @Override
-        Scenario leftOutOf(Scenario scenario) {
+        Scenario disableIn(Scenario scenario) {
             return RecordCopier.in(
                     scenario,
                     "workload",
-                    scenario.workload().map(SuppressibleBehaviour::withoutRepetitions));
+                    scenario.workload().map(SuppressibleBehaviour::withoutRetries));
         }
     };
 
     /// Returns the scenario with this behaviour disabled.
-    abstract Scenario leftOutOf(Scenario scenario);
+    abstract Scenario disableIn(Scenario scenario);
 
-    private static Scenario of(Scenario scenario, Protocol protocol) {
+    private static Scenario withProtocol(Scenario scenario, Protocol protocol) {
         return RecordCopier.in(scenario, "protocol", protocol);
     }
 
-    private static Workload withoutRepetitions(Workload workload) {
+    private static Workload withoutRetries(Workload workload) {
         return RecordCopier.in(
                 workload,
                 "clients",

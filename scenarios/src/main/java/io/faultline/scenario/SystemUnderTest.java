@@ -60,7 +60,7 @@ public sealed interface SystemUnderTest
     }
 
     /// The load that a seed generates; empty without `varyLoad`.
-    default Optional<LoadProfile> load(Phases phases, long seed) {
+    default Optional<LoadProfile> loadProfile(Phases phases, long seed) {
         return Optional.empty();
     }
 }

@@ -18,11 +18,11 @@ import java.util.stream.LongStream;
 /// matter: a setting is omitted if a few trial runs give the same results without it.
 ///
 /// @param text the upgraded file, with its original comments and order
-/// @param said the settings that were added, by path
-public record Upgrade(String text, SequencedMap<String, String> said) {
+/// @param addedSettings the settings that were added, by path
+public record Upgrade(String text, SequencedMap<String, String> addedSettings) {
 
     /// How many runs are compared.
-    public static final int SEEDS = 5;
+    public static final int COMPARED_SEEDS = 5;
 
     /// How closely the runs must match before and after the upgrade.
     public enum Same {
@@ -48,29 +48,29 @@ public record Upgrade(String text, SequencedMap<String, String> said) {
         var written = parser.read(source, Map.of());
         var newest =
                 YamlEditor.replace(source.text(), ScenarioParser.API_VERSION, Scenario.API_VERSION);
-        var before = answers(written.scenario(), same);
+        var before = comparableResults(written.scenario(), same);
         var needed = new LinkedHashMap<>(written.implied());
-        if (answers(parse(source, newest, Map.of()), same).equals(before)) {
+        if (comparableResults(parse(source, newest, Map.of()), same).equals(before)) {
             needed.clear();
         }
         for (var path : List.copyOf(needed.keySet())) {
             var without = new LinkedHashMap<>(needed);
             without.remove(path);
-            if (answers(parse(source, newest, without), same).equals(before)) {
+            if (comparableResults(parse(source, newest, without), same).equals(before)) {
                 needed.remove(path);
             }
         }
-        return new Upgrade(with(newest, needed), needed);
+        return new Upgrade(withSettings(newest, needed), needed);
     }
 
     private static Scenario parse(Source source, String newest, Map<String, String> settings) {
         return new ScenarioParser(Judge.VOCABULARY)
                 .parse(
-                        new Source(source.name(), with(newest, settings), source.folder()),
+                        new Source(source.name(), withSettings(newest, settings), source.folder()),
                         Map.of());
     }
 
-    private static String with(String text, Map<String, String> settings) {
+    private static String withSettings(String text, Map<String, String> settings) {
         for (var setting : settings.entrySet()) {
             text = YamlEditor.put(text, setting.getKey(), setting.getValue());
         }
@@ -78,18 +78,18 @@ public record Upgrade(String text, SequencedMap<String, String> said) {
     }
 
     /// Returns the results of a few runs, starting with the scenario's own seed.
-    private static List<Object> answers(Scenario scenario, Same same) {
+    private static List<Object> comparableResults(Scenario scenario, Same same) {
         return LongStream.concat(
                         LongStream.of(scenario.seed()),
-                        LongStream.rangeClosed(1, SEEDS)
+                        LongStream.rangeClosed(1, COMPARED_SEEDS)
                                 .filter(seed -> seed != scenario.seed())
-                                .limit(SEEDS - 1))
-                .<Object>mapToObj(
-                        seed -> answers(Run.of(scenario.withSeed(seed), "", "").result(), same))
+                                .limit(COMPARED_SEEDS - 1))
+                .<Object>mapToObj(seed ->
+                        comparableResults(Run.of(scenario.withSeed(seed), "", "").result(), same))
                 .toList();
     }
 
-    private static Map<String, String> answers(Result result, Same same) {
+    private static Map<String, String> comparableResults(Result result, Same same) {
         var answers = new TreeMap<String, String>();
         answers.put("exit code", "" + result.verdict().exitCode());
         result.verdict().judgements().stream()

@@ -12,7 +12,7 @@ import java.util.List;
 /// Stores items for a registered user whose session lasts a second, and lists them five at a time.
 /// Its arguments are the pattern of an item, its [Paging], and the number of a write that it drops.
 final class AccountService {
-    private static final int PAGE = 5;
+    private static final int PAGE_SIZE = 5;
     private static final long SESSION_MILLIS = 1000;
 
     /// The number of the first page, and the answer for a page outside the list.
@@ -25,9 +25,9 @@ final class AccountService {
     private final List<String> items = new ArrayList<>();
     private final String pattern;
     private final Paging paging;
-    private final int dropped;
+    private final int droppedWriteNumber;
     private boolean isRegistered;
-    private long loggedIn;
+    private long loginTime;
     private int writes;
 
     private record Response(int status, String body) {}
@@ -35,7 +35,7 @@ final class AccountService {
     private AccountService(String... arguments) {
         pattern = arguments[0];
         paging = Paging.valueOf(arguments[1]);
-        dropped = Integer.parseInt(arguments[2]);
+        droppedWriteNumber = Integer.parseInt(arguments[2]);
     }
 
     public static void main(String... arguments) throws IOException {
@@ -44,7 +44,7 @@ final class AccountService {
         server.createContext(
                 "/",
                 exchange -> {
-                    var response = service.answer(exchange);
+                    var response = service.respond(exchange);
                     exchange.sendResponseHeaders(response.status, 0);
                     exchange.getResponseBody()
                             .write(response.body.getBytes(StandardCharsets.UTF_8));
@@ -53,7 +53,7 @@ final class AccountService {
         server.start();
     }
 
-    private Response answer(HttpExchange exchange) throws IOException {
+    private Response respond(HttpExchange exchange) throws IOException {
         var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         return switch (exchange.getRequestURI().getPath()) {
             case "/users" -> register();
@@ -83,16 +83,16 @@ final class AccountService {
         if (!isRegistered || !body.equals("{\"password\":\"secret\"}")) {
             return new Response(403, "wrong password");
         }
-        loggedIn = System.currentTimeMillis();
-        exchange.getResponseHeaders().set("Set-Cookie", "session=" + loggedIn);
-        return new Response(200, "{\"token\":\"t" + loggedIn + "\"}");
+        loginTime = System.currentTimeMillis();
+        exchange.getResponseHeaders().set("Set-Cookie", "session=" + loginTime);
+        return new Response(200, "{\"token\":\"t" + loginTime + "\"}");
     }
 
     private boolean isAuthorised(HttpExchange exchange) {
         var headers = exchange.getRequestHeaders();
-        return System.currentTimeMillis() - loggedIn < SESSION_MILLIS
-                && ("Bearer t" + loggedIn).equals(headers.getFirst("Authorization"))
-                && ("session=" + loggedIn).equals(headers.getFirst("Cookie"));
+        return System.currentTimeMillis() - loginTime < SESSION_MILLIS
+                && ("Bearer t" + loginTime).equals(headers.getFirst("Authorization"))
+                && ("session=" + loginTime).equals(headers.getFirst("Cookie"));
     }
 
     private Response store(String item) {
@@ -100,21 +100,21 @@ final class AccountService {
             return new Response(400, "invalid item");
         }
         writes++;
-        if (writes != dropped) {
+        if (writes != droppedWriteNumber) {
             items.add(item);
         }
         return new Response(201, "");
     }
 
     private Response list(int number) {
-        int last = Math.max(0, items.size() - 1) / PAGE;
+        int last = Math.max(0, items.size() - 1) / PAGE_SIZE;
         int index = paging == Paging.FROM_ZERO_EMPTY ? number : number - 1;
         if (paging == Paging.FROM_ONE_NEAREST) {
             index = Math.clamp(index, 0, last);
         } else if (paging == Paging.FROM_ONE_ERROR && (index < 0 || index > last)) {
             return new Response(index < 0 ? 400 : 404, "no such page");
         }
-        var page = items.stream().skip((long) index * PAGE).limit(PAGE).toList();
+        var page = items.stream().skip((long) index * PAGE_SIZE).limit(PAGE_SIZE).toList();
         return new Response(200, "{\"totalPages\":" + (last + 1) + ",\"content\":" + page + "}");
     }
 }

@@ -113,7 +113,7 @@ class AliasesTest {
         return ServerScenarios.printed(run, "app");
     }
 
-    private static String calls(int count, String target) {
+    private static String repeatedCallArguments(int count, String target) {
         return "arguments: [" + ("'" + target + "',").repeat(count) + "]";
     }
 
@@ -134,7 +134,7 @@ class AliasesTest {
     void anAliasGivesAllReplicasInRotationWithTheirCurrentAddresses() {
         var run =
                 run(
-                        calls(3, "db") + ", " + NO_CACHE,
+                        repeatedCallArguments(3, "db") + ", " + NO_CACHE,
                         "replicas: 2, aliases: [db]",
                         "faults: [{ at: 2100ms, for: 100ms, address-change: { nodes: [db2] } }]");
 
@@ -147,7 +147,7 @@ class AliasesTest {
     void anAliasObeysTheDnsFaults() {
         var run =
                 run(
-                        calls(2, "my_db") + ", " + NO_CACHE,
+                        repeatedCallArguments(2, "my_db") + ", " + NO_CACHE,
                         "aliases: [my_db]",
                         "faults: [{ at: 1500ms, for: 1s, dns-failure: { nodes: [app] } }]");
 
@@ -183,7 +183,7 @@ class AliasesTest {
     void aRoleAliasMovesAfterItsLagAndKeepsItsRecordMeanwhile() {
         var run =
                 failover(
-                        calls(5, "db.example:5432") + ", " + NO_CACHE,
+                        repeatedCallArguments(5, "db.example:5432") + ", " + NO_CACHE,
                         "db2 100 promoted, db2 1400 demoted, db1 2500 promoted",
                         "");
 
@@ -194,7 +194,11 @@ class AliasesTest {
 
     @Test
     void aClientKeepsTheOldPrimaryUntilItsCacheExpires() {
-        var run = failover(calls(32, "db.example:5432"), "db1 0 promoted, db2 1500 promoted", "");
+        var run =
+                failover(
+                        repeatedCallArguments(32, "db.example:5432"),
+                        "db1 0 promoted, db2 1500 promoted",
+                        "");
 
         assertThat(answers(run).subList(0, 30)).containsOnly("db1");
         assertThat(answers(run).getLast()).isEqualTo("db2");
@@ -204,7 +208,7 @@ class AliasesTest {
     void aFormerPrimaryThatRestartsAsOneDoesNotTakeTheNameBack() {
         var run =
                 failover(
-                        calls(9, "db.example:5432") + ", " + NO_CACHE,
+                        repeatedCallArguments(9, "db.example:5432") + ", " + NO_CACHE,
                         "db1 0 promoted, db2 1500 promoted",
                         "faults: [{ at: 1200ms, for: 3s, crash: { nodes: [db1] } }]");
 
@@ -230,7 +234,7 @@ class AliasesTest {
     void aForwardedConnectionIsAffectedByNetworkFaultsButNotByDnsFaults() {
         var run =
                 run(
-                        "forward: { 5432: db }, " + calls(2, "localhost:5432"),
+                        "forward: { 5432: db }, " + repeatedCallArguments(2, "localhost:5432"),
                         "arguments: []",
                         """
                         faults:

@@ -25,44 +25,45 @@ final class ApiListing {
     private static final Pattern FAULTLINE_TYPE = Pattern.compile("io\\.faultline\\.[\\w.$]*\\w");
 
     private final Set<String> types;
-    private final SortedSet<String> listed;
-    private final SortedSet<String> actual;
+    private final SortedSet<String> listedLines;
+    private final SortedSet<String> actualLines;
 
     ApiListing(Collection<String> lines) {
         types = lines.stream().map(ApiListing::typeOf).collect(Collectors.toSet());
-        listed =
+        listedLines =
                 lines.stream()
                         .filter(line -> line.contains("\t"))
                         .collect(Collectors.toCollection(TreeSet::new));
-        actual =
+        actualLines =
                 types.stream()
                         .flatMap(this::linesOf)
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// The listed lines and those for everything that has been added.
-    SortedSet<String> extended() {
-        var all = new TreeSet<>(listed);
-        all.addAll(actual);
+    SortedSet<String> extendedListing() {
+        var all = new TreeSet<>(listedLines);
+        all.addAll(actualLines);
         return all;
     }
 
     /// The differences that break code which calls or implements the listed types.
     List<String> breakingChanges() {
         var implementable =
-                listed.stream()
+                listedLines.stream()
                         .filter(line -> line.matches(".*\t(?!.*sealed ).*\\b(class|interface) .*"))
                         .map(ApiListing::typeOf)
                         .collect(Collectors.toSet());
-        var removed = listed.stream().filter(line -> !actual.contains(line));
+        var removed = listedLines.stream().filter(line -> !actualLines.contains(line));
         var required =
-                actual.stream()
-                        .filter(line -> !listed.contains(line) && isAbstractMethod(line))
+                actualLines.stream()
+                        .filter(line -> !listedLines.contains(line) && isAbstractMethod(line))
                         .filter(line -> implementable.contains(typeOf(line)));
         var unknown =
                 types.stream()
                         .filter(type ->
-                                actual.stream().noneMatch(line -> line.startsWith(type + "\t")));
+                                actualLines.stream()
+                                        .noneMatch(line -> line.startsWith(type + "\t")));
         return Stream.of(
                         unknown.sorted().map(type -> "no such type: " + type),
                         removed.map(line -> "removed or changed: " + line),

@@ -41,7 +41,7 @@ class ApplicationLayoutTest {
     @Test
     void theDirectoriesAroundTheJarKeepTheirLayout(@TempDir Path directory) throws IOException {
         var home = directory.resolve("shop");
-        LaunchedPrograms.jar(home.resolve("lib/shop.jar"), List.of(), Installed.class);
+        LaunchedPrograms.writeJar(home.resolve("lib/shop.jar"), List.of(), Installed.class);
         Files.writeString(
                 Files.createDirectory(home.resolve("lib/plugins")).resolve("names.txt"), "cart");
         Files.writeString(
@@ -68,10 +68,10 @@ class ApplicationLayoutTest {
     @Test
     void theJarsAroundALauncherJarAreInputsOfTheRun(@TempDir Path directory) throws IOException {
         var manifest = List.of("Main-Class: " + Installed.class.getName(), "Class-Path: boot.jar");
-        LaunchedPrograms.jar(directory.resolve("shop/run.jar"), manifest, Installed.class);
+        LaunchedPrograms.writeJar(directory.resolve("shop/run.jar"), manifest, Installed.class);
         var application = directory.resolve("shop/app/shop.jar");
-        LaunchedPrograms.jar(application, List.of());
+        LaunchedPrograms.writeJar(application, List.of());
         var scenario = LaunchedPrograms.read(directory, "  app: { classPath: shop/run.jar }");
-        assertThat(ProgramInput.of(scenario)).map(ProgramInput::place).contains(application);
+        assertThat(ProgramInput.of(scenario)).map(ProgramInput::path).contains(application);
     }
 }

@@ -80,7 +80,7 @@ class Arm64Test {
 
     @Test
     void theSupervisorsTestsPassOnArm64() throws IOException {
-        InstalledPrograms.assume("qemu-system-aarch64", "mmdebstrap");
+        InstalledPrograms.assumeInstalled("qemu-system-aarch64", "mmdebstrap");
         var classPath =
                 Stream.concat(
                                 Stream.of(

@@ -52,7 +52,7 @@ class ArrowsTest {
 
     /// The arrows that close a cycle. An arrow that is gone has to leave this list, and none may
     /// join it.
-    private static final List<Arrow> KNOWN =
+    private static final List<Arrow> KNOWN_CYCLE_ARROWS =
             List.of(
                     new Arrow("kernel", "kernel.entity"),
                     new Arrow("model", "model.balancer"),
@@ -96,7 +96,7 @@ class ArrowsTest {
     private static final Map<String, Set<String>> ARROWS = arrows();
 
     static List<Arrow> known() {
-        return KNOWN;
+        return KNOWN_CYCLE_ARROWS;
     }
 
     @ParameterizedTest
@@ -189,7 +189,7 @@ class ArrowsTest {
 
     @Test
     void packagesHaveNoCyclesExceptTheKnownOnes() {
-        withoutCycles(KNOWN).check(CLASSES);
+        withoutCycles(KNOWN_CYCLE_ARROWS).check(CLASSES);
     }
 
     /// So the list has nothing that closes no cycle.
@@ -199,7 +199,7 @@ class ArrowsTest {
         assertThat(ARROWS.get(arrow.from()))
                 .as(arrow + " is gone, and has to leave the list")
                 .contains(arrow.to());
-        assertThat(reached(arrow.to()))
+        assertThat(reachablePackages(arrow.to()))
                 .as(arrow + " closes no cycle any more, and has to leave the list")
                 .contains(arrow.from());
     }
@@ -207,7 +207,7 @@ class ArrowsTest {
     /// The rule is one that can be broken.
     @Test
     void aCycleThatIsNotKnownIsFound() {
-        var others = KNOWN.subList(1, KNOWN.size());
+        var others = KNOWN_CYCLE_ARROWS.subList(1, KNOWN_CYCLE_ARROWS.size());
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(() -> withoutCycles(others).check(CLASSES));
     }
@@ -219,26 +219,27 @@ class ArrowsTest {
             for (var dependency : from.getDirectDependenciesFromSelf()) {
                 var to = dependency.getTargetClass().getPackageName();
                 if (to.startsWith(ROOT) && !to.equals(from.getPackageName())) {
-                    arrows.computeIfAbsent(room(from.getPackageName()), _ -> new TreeSet<>())
-                            .add(room(to));
+                    arrows.computeIfAbsent(
+                                    relativePackage(from.getPackageName()), _ -> new TreeSet<>())
+                            .add(relativePackage(to));
                 }
             }
         }
         return arrows;
     }
 
-    private static String room(String name) {
+    private static String relativePackage(String name) {
         return name.substring(ROOT.length());
     }
 
     /// The packages that one uses, directly or not, without the known arrows.
-    private static Set<String> reached(String from) {
+    private static Set<String> reachablePackages(String from) {
         var reached = new TreeSet<>(Set.of(from));
         var next = new ArrayDeque<>(reached);
         while (!next.isEmpty()) {
             var room = next.remove();
             for (var to : ARROWS.getOrDefault(room, Set.of())) {
-                if (!KNOWN.contains(new Arrow(room, to)) && reached.add(to)) {
+                if (!KNOWN_CYCLE_ARROWS.contains(new Arrow(room, to)) && reached.add(to)) {
                     next.add(to);
                 }
             }
@@ -258,13 +259,13 @@ class ArrowsTest {
                                         ROOT + "scenario.judge",
                                         ROOT + "scenario.execution"));
         for (var arrow : known) {
-            rule = rule.ignoreDependency(in(arrow.from()), in(arrow.to()));
+            rule = rule.ignoreDependency(inSubpackage(arrow.from()), inSubpackage(arrow.to()));
         }
         return rule;
     }
 
     /// Tested for every known arrow and every dependency, so it avoids ArchUnit's slower patterns.
-    private static DescribedPredicate<JavaClass> in(String subpackage) {
+    private static DescribedPredicate<JavaClass> inSubpackage(String subpackage) {
         var name = ROOT + subpackage;
         return DescribedPredicate.describe(
                 "in " + name, type -> type.getPackageName().equals(name));

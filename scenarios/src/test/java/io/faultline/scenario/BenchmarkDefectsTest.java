@@ -60,19 +60,20 @@ class BenchmarkDefectsTest {
                         .findAny()
                         .orElseThrow();
         var source = Source.of(SUITE.resolveSibling(entry.scenario()));
-        var directed = directed(source, plan, Map.of());
+        var directed = scenarioWithPlan(source, plan, Map.of());
         assertThat(directed.faults())
                 .map(it -> Kind.name(it.fault()))
                 .isSubsetOf(parse(source, Map.of()).swarm().orElseThrow().kinds());
 
-        var violated = named(verdict(directed), Answer.VIOLATED);
+        var violated = checkNamesWith(verdict(directed), Answer.VIOLATED);
         assertThat(violated).anyMatch(it -> it.contains(entry.check().orElse("")));
 
-        var control = verdict(directed(source, plan, entry.control()));
+        var control = verdict(scenarioWithPlan(source, plan, entry.control()));
         assertThat(control.answer()).as("%s", control.judgements()).isEqualTo(Answer.HELD);
     }
 
-    private static Scenario directed(Source source, Plan plan, Map<String, String> settings) {
+    private static Scenario scenarioWithPlan(
+            Source source, Plan plan, Map<String, String> settings) {
         var all = new LinkedHashMap<>(settings);
         all.put("swarm", "null");
         all.put("faults", plan.faults());
@@ -87,7 +88,7 @@ class BenchmarkDefectsTest {
         return Run.of(scenario, "", "").result().verdict();
     }
 
-    private static List<String> named(Verdict verdict, Answer answer) {
+    private static List<String> checkNamesWith(Verdict verdict, Answer answer) {
         return verdict.judgements().stream()
                 .filter(it -> it.answer() == answer)
                 .map(Judgement::name)

@@ -89,7 +89,7 @@ class CachedStepsTest {
     void dataThatAStepCommittedToPostgresSurvivesAPowerFailure() throws IOException {
         ServerScenarios.assumeServer(ServiceKind.POSTGRES);
         var psql = "$(ls /usr/lib/postgresql/*/bin/psql | tail -n 1) -h db -U shop -Atqc ";
-        InstalledPrograms.assume("psql");
+        InstalledPrograms.assumeInstalled("psql");
         Files.writeString(project.resolve("serve"), "sleep 5; " + psql + "'TABLE token'");
         var sketch =
                 sketch(psql + "'CREATE TABLE token AS SELECT 1 + random()'")

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 @Tag("programs")
 class ClientLoadTest {
 
-    private static double calls(Result result, String phase) {
-        return InlineRuns.measured(
+    private static double callCount(Result result, String phase) {
+        return InlineRuns.metricStatistic(
                 result, "client.latency{during:" + phase + "}", Statistic.Plain.COUNT);
     }
 
@@ -40,8 +40,8 @@ class ClientLoadTest {
                                 + " 10s, rate: 1/s }, { at: 15s }]",
                         "phases: { chaos: 10s, quiet: 30s, verify: 2s }");
 
-        assertThat(calls(result, "chaos")).isBetween(58.0, 61.0);
-        assertThat(calls(result, "quiet")).isBetween(4.0, 7.0);
+        assertThat(callCount(result, "chaos")).isBetween(58.0, 61.0);
+        assertThat(callCount(result, "quiet")).isBetween(4.0, 7.0);
     }
 
     @Test
@@ -53,8 +53,9 @@ class ClientLoadTest {
                         "rate: 4/s, concurrency: 1000",
                         "phases: { chaos: 2s, quiet: 10s, verify: 2s }");
 
-        assertThat(calls(result, "quiet")).isBetween(30.0, 41.0);
-        assertThat(InlineRuns.measured(result, "error.rate", Statistic.Plain.VALUE)).isZero();
+        assertThat(callCount(result, "quiet")).isBetween(30.0, 41.0);
+        assertThat(InlineRuns.metricStatistic(result, "error.rate", Statistic.Plain.VALUE))
+                .isZero();
     }
 
     @Test

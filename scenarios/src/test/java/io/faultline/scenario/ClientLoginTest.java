@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientLoginTest {
     private static final String LOGIN =
             "{ post: /login, json: { password: secret }, save: { token: $.token } }";
-    private static final String ANY = ".*";
-    private static final int NONE = 0;
+    private static final String ANY_ITEM_PATTERN = ".*";
+    private static final int NO_DROPPED_WRITE = 0;
 
     private static Scenario scenario(
             String id, String pattern, String paging, int dropped, String login) {
@@ -51,7 +51,7 @@ class ClientLoginTest {
                     """)
     void writesAreVerifiedAcrossLoginsAndPaginationAndALossIsDetected(
             String id, String pattern, String paging) {
-        var healthy = run(id, pattern, paging, NONE, LOGIN).mustHold();
+        var healthy = run(id, pattern, paging, NO_DROPPED_WRITE, LOGIN).mustHold();
         var lossy = run(id, pattern, paging, 13, LOGIN);
 
         assertThat(
@@ -73,7 +73,13 @@ class ClientLoginTest {
                     $.token | $.jwt | cannot save token, because $.jwt selects nothing
                     """)
     void aFailedLoginIsInconclusiveAndQuoted(String right, String wrong, String message) {
-        var run = run("text", ANY, "FROM_ZERO_EMPTY", NONE, LOGIN.replace(right, wrong));
+        var run =
+                run(
+                        "text",
+                        ANY_ITEM_PATTERN,
+                        "FROM_ZERO_EMPTY",
+                        NO_DROPPED_WRITE,
+                        LOGIN.replace(right, wrong));
 
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(run.summary().lines().findFirst()).get().asString().contains(message);
@@ -90,7 +96,12 @@ class ClientLoginTest {
                     """)
     void aMistakeInTheSetupIsReportedBeforeTheRun(String right, String wrong, String message) {
         assertThatThrownBy(() ->
-                        scenario("text", ANY, "FROM_ZERO_EMPTY", NONE, LOGIN.replace(right, wrong)))
+                        scenario(
+                                "text",
+                                ANY_ITEM_PATTERN,
+                                "FROM_ZERO_EMPTY",
+                                NO_DROPPED_WRITE,
+                                LOGIN.replace(right, wrong)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
     }

@@ -32,10 +32,11 @@ import java.util.stream.LongStream;
 class ClientProgressTest {
 
     private static final Duration CHAOS = Duration.ofSeconds(30);
-    private static final String DECLARED =
+    private static final String DECLARED_CLIENT =
             "clients: { client: { http: { hosts: server, port: 80 }, write: { post: /, body: $id },"
                     + " list: { get: / } } }";
-    private static final String LOOP = "  client: { main: %s }".formatted(main(Writer.class));
+    private static final String LOOPING_CLIENT =
+            "  client: { main: %s }".formatted(main(Writer.class));
 
     /// Stores ids. With the argument `stale-lock`, it rejects writes after a restart.
     public static final class Server {
@@ -121,7 +122,7 @@ class ClientProgressTest {
     @CsvSource({"none, 0", "stale-lock, 3"})
     @Tag("quick")
     void theCheckAppliesByDefault(String flaw, int exitCode) {
-        var run = run(flaw, LOOP, Map.of());
+        var run = run(flaw, LOOPING_CLIENT, Map.of());
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
         assertThat(run.summary()).contains("clients make progress");
     }
@@ -129,15 +130,15 @@ class ClientProgressTest {
     @ParameterizedTest
     @CsvSource({"none, 0", "stale-lock, 3"})
     void withABoundADeclaredClientWritesAgainAfterChaos(String flaw, int exitCode) {
-        var run = run(flaw, DECLARED, Map.of("expect.progress", "10s"));
+        var run = run(flaw, DECLARED_CLIENT, Map.of("expect.progress", "10s"));
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
     }
 
     @Test
     void withoutABoundADeclaredClientWritesAgainAfterChaosToo() {
-        assertThat(run("none", DECLARED, Map.of()).mustHold().summary())
+        assertThat(run("none", DECLARED_CLIENT, Map.of()).mustHold().summary())
                 .contains("clients make progress");
-        var stuck = run("stale-lock", DECLARED, Map.of());
+        var stuck = run("stale-lock", DECLARED_CLIENT, Map.of());
         assertThat(stuck.held()).as(stuck::summary).isFalse();
         assertThat(stuck.summary()).contains("had no successful write");
     }
@@ -147,7 +148,7 @@ class ClientProgressTest {
         var run =
                 run(
                         "none",
-                        LOOP,
+                        LOOPING_CLIENT,
                         Map.of(
                                 "phases",
                                 "{ chaos: 80s, quiet: 70s }",
@@ -162,21 +163,21 @@ class ClientProgressTest {
     void variedLoadMovesCallsFromIdlePeriodsToBursts(boolean isDeclared) {
         long seed =
                 LongStream.range(1, 1000)
-                        .filter(it -> idle(it).size() == 1 && bursts(it).size() == 1)
+                        .filter(it -> idleSteps(it).size() == 1 && bursts(it).size() == 1)
                         .findFirst()
                         .orElseThrow();
         var sets = Map.of("programs.varyLoad", "true", "seed", Long.toString(seed), "faults", "[]");
-        var run = run("none", isDeclared ? DECLARED : LOOP, sets).mustHold();
-        var idle = idle(seed).getFirst();
+        var run = run("none", isDeclared ? DECLARED_CLIENT : LOOPING_CLIENT, sets).mustHold();
+        var idle = idleSteps(seed).getFirst();
         var burst = bursts(seed).getFirst();
-        assertThat(calls(run, idle.from() + 300, idle.to())).isZero();
-        assertThat(calls(run, burst.from(), burst.to() + 300))
+        assertThat(callsBetween(run, idle.from() + 300, idle.to())).isZero();
+        assertThat(callsBetween(run, burst.from(), burst.to() + 300))
                 .isGreaterThan(3 * (burst.to() - burst.from()) / 100);
-        assertThat(calls(run, 0, CHAOS.toMillis())).isBetween(240L, 360L);
-        assertThat(calls(run, 31_000, 41_000)).isEqualTo(isDeclared ? 0 : 100);
+        assertThat(callsBetween(run, 0, CHAOS.toMillis())).isBetween(240L, 360L);
+        assertThat(callsBetween(run, 31_000, 41_000)).isEqualTo(isDeclared ? 0 : 100);
     }
 
-    private static List<Step> idle(long seed) {
+    private static List<Step> idleSteps(long seed) {
         return LoadProfile.of(seed, CHAOS).steps().stream()
                 .filter(it -> it.rate() == 0 && it.to() - it.from() > 10_000)
                 .toList();
@@ -189,7 +190,7 @@ class ClientProgressTest {
     }
 
     /// The calls that begin between two times, in milliseconds from the start of chaos.
-    private static long calls(Run run, long from, long to) {
+    private static long callsBetween(Run run, long from, long to) {
         var result = run.result();
         return result.clientHistory().calls().stream()
                 .map(it -> result.trace().get(it.begin()).time())

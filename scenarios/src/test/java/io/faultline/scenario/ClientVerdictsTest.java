@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// stops accepting writes.
 class ClientVerdictsTest {
 
-    private static final String SHORT = "phases: { chaos: 3s, quiet: 2s, verify: 1s }\n";
-    private static final String ITEMS =
+    private static final String SHORT_PHASES = "phases: { chaos: 3s, quiet: 2s, verify: 1s }\n";
+    private static final String ITEM_OPERATIONS =
             "write: { post: /items, body: $id }, list: { get: /items, ids: $.ids }, read: { get:"
                     + " /$id }";
 
@@ -36,8 +36,8 @@ class ClientVerdictsTest {
                 "");
     }
 
-    private static Run items(Behaviour behaviour, String rest) {
-        return run(behaviour, ITEMS, "exactly-once, read-your-writes", rest);
+    private static Run runItemOperations(Behaviour behaviour, String rest) {
+        return run(behaviour, ITEM_OPERATIONS, "exactly-once, read-your-writes", rest);
     }
 
     private static void assertResult(Run run, int exitCode, String headline) {
@@ -68,7 +68,7 @@ class ClientVerdictsTest {
                     """)
     void aResponseIsDataLossOnlyIfItWasUnderstood(
             Behaviour behaviour, int exitCode, String headline) {
-        assertResult(items(behaviour, SHORT), exitCode, headline);
+        assertResult(runItemOperations(behaviour, SHORT_PHASES), exitCode, headline);
     }
 
     @Test
@@ -76,16 +76,16 @@ class ClientVerdictsTest {
         var run =
                 run(
                         Behaviour.CORRECT,
-                        ITEMS,
+                        ITEM_OPERATIONS,
                         "at-least-once",
-                        SHORT + "faults: [{ at: 1s, for: 200ms, kill: { nodes: [shop] } }]");
+                        SHORT_PHASES + "faults: [{ at: 1s, for: 200ms, kill: { nodes: [shop] } }]");
 
         assertResult(run, 1, "shop is missing");
     }
 
     @Test
     void aRedirectIsNotBlamedOnASlowStart() {
-        var run = items(Behaviour.REDIRECTS, SHORT);
+        var run = runItemOperations(Behaviour.REDIRECTS, SHORT_PHASES);
 
         assertResult(run, 2, "add 303 to http.ok");
         assertThat(run.summary()).doesNotContain("readyWithin");
@@ -95,7 +95,7 @@ class ClientVerdictsTest {
     @CsvSource({"UNAVAILABLE_FOR_WRITES, 3", "REJECTS_WRITES, 3", "READ_ONLY_FOR_A_WHILE, 0"})
     void aServiceMustAcceptWritesAgainAfterTheLastFault(Behaviour behaviour, int exitCode) {
         var run =
-                items(
+                runItemOperations(
                         behaviour,
                         "phases: { chaos: 4s }\n"
                                 + "faults: [{ during: 3s..4s, pause: { nodes: [shop] } }]");
@@ -105,7 +105,10 @@ class ClientVerdictsTest {
 
     @Test
     void writesThatFailUntilAShortRunEndsAreInconclusive() {
-        assertResult(items(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT), 2, "raise phases.quiet");
+        assertResult(
+                runItemOperations(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT_PHASES),
+                2,
+                "raise phases.quiet");
     }
 
     @Test
@@ -116,7 +119,7 @@ class ClientVerdictsTest {
                         "keys: 1, rate: 50/s, write: { put: /value, body: $id }, read: { get:"
                                 + " /value }",
                         "linearizable",
-                        SHORT);
+                        SHORT_PHASES);
 
         assertResult(run, 0, "HELD");
         assertThat(run.result().clientHistory().calls())
@@ -128,7 +131,7 @@ class ClientVerdictsTest {
         var run =
                 run(
                         Behaviour.CORRECT,
-                        ITEMS,
+                        ITEM_OPERATIONS,
                         "at-most-once",
                         "phases: { chaos: 5s, quiet: 1s, verify: 1s }\n"
                             + "faults: [{ at: 1s, for: 400ms, pause: { nodes: [shop] } }, { at: 2s,"
@@ -158,7 +161,8 @@ class ClientVerdictsTest {
 
     @Test
     void aMisspeltCheckGetsASuggestion() {
-        assertThatThrownBy(() -> run(Behaviour.CORRECT, ITEMS, "exactly_once", SHORT))
+        assertThatThrownBy(
+                        () -> run(Behaviour.CORRECT, ITEM_OPERATIONS, "exactly_once", SHORT_PHASES))
                 .hasMessageContaining("did you mean 'exactly-once'")
                 .hasMessageNotContaining("shards");
     }

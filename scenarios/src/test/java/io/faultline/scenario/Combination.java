@@ -26,7 +26,7 @@ import java.util.Random;
 record Combination(Base preset, String strategy, Replicas replicas, Clients clients) {
 
     /// How long faults are injected, in detection times.
-    private static final int CHAOS = 8;
+    private static final int CHAOS_DETECTION_TIMES = 8;
 
     /// A preset.
     ///
@@ -36,10 +36,12 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
         static Base named(String name) {
             var protocol = Presets.named(name).protocol();
             return new Base(
-                    name, protocol, protocol.leadership() instanceof Fixed && electsIn(name));
+                    name,
+                    protocol,
+                    protocol.leadership() instanceof Fixed && acceptsElections(name));
         }
 
-        private static boolean electsIn(String name) {
+        private static boolean acceptsElections(String name) {
             try {
                 parse(
                         """
@@ -106,16 +108,16 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
     private final class Generator {
         private final Protocol protocol = preset.protocol();
         private final RandomStream random;
-        private final long millis;
+        private final long detectionMillis;
         private final int partitions;
         private final List<String> lines = new ArrayList<>();
 
         Generator(RandomStream random) {
             this.random = random;
-            this.millis =
+            this.detectionMillis =
                     protocol.detector()
                             .map(FailureDetector::detection)
-                            .orElseGet(protocol.leadership()::vacancy)
+                            .orElseGet(protocol.leadership()::maxLeaderlessTime)
                             .toMillis();
             this.partitions = 3 + random.nextInt(3);
         }
@@ -127,25 +129,27 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
                     "about: %s, %s, replicas %s, clients %s",
                     preset.name(), strategy, Kind.name(replicas), Kind.name(clients));
             add("seed: %d", seed);
-            topology();
+            addTopology();
             add("protocol:");
             add("  preset: %s", preset.name());
-            detector();
+            addDetector();
             if (preset.allowsLeaders() && random.nextBoolean(0.8)) {
-                leadership();
+                addLeadership();
             } else if (protocol.leadership() instanceof Fixed && random.nextBoolean(0.3)) {
-                add("  balancer: { interval: %s, threshold: 0.1, batch: 1000 }", time(1));
+                add("  balancer: { interval: %s, threshold: 0.1, batch: 1000 }", scaledDuration(1));
             }
-            recovery();
-            workload();
-            add("phases: { warmup: %s, chaos: %s, quiet: %s }", time(1), time(CHAOS), time(3));
-            faults();
+            addRecovery();
+            addWorkload();
+            add(
+                    "phases: { warmup: %s, chaos: %s, quiet: %s }",
+                    scaledDuration(1), scaledDuration(CHAOS_DETECTION_TIMES), scaledDuration(3));
+            addFaults();
             add("limits: { events: 2000000 }");
             add("observe: { messages: false }");
             return String.join("\n", lines) + "\n";
         }
 
-        private void topology() {
+        private void addTopology() {
             add("topology:");
             add("  partitions: %d", partitions);
             add("  network: { latency: %s }", oneOf("300us..1ms", "1ms..20ms"));
@@ -154,49 +158,58 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
                         "  buckets: { count: %d, replicas: %d, rebuildAfter: %s%s }",
                         partitions * (1 + random.nextInt(2)),
                         replicas.ordinal() - Replicas.ZERO.ordinal(),
-                        time(oneOf(0.5, 3.0)),
-                        replicas == Replicas.ZERO ? "" : oneOf("", "", ", lag: " + time(0.5)));
+                        scaledDuration(oneOf(0.5, 3.0)),
+                        replicas == Replicas.ZERO
+                                ? ""
+                                : oneOf("", "", ", lag: " + scaledDuration(0.5)));
             }
         }
 
-        private void detector() {
+        private void addDetector() {
             if (protocol.detector().isEmpty()) {
                 add(
                         "  detector: { kind: heartbeat-timeout, heartbeat: %s, suspect: %s,"
                                 + " failure: %s }",
-                        time(0.2), time(oneOf(0.5, 0.8)), time(0.8));
+                        scaledDuration(0.2), scaledDuration(oneOf(0.5, 0.8)), scaledDuration(0.8));
             }
         }
 
-        private void leadership() {
+        private void addLeadership() {
             var election =
                     "kind: election, heartbeat: %s, timeout: %s..%s, preVote: %s"
-                            .formatted(time(0.2), time(0.5), time(1), oneOf(true, false));
+                            .formatted(
+                                    scaledDuration(0.2),
+                                    scaledDuration(0.5),
+                                    scaledDuration(1),
+                                    oneOf(true, false));
             var presence =
                     "kind: %s, presence: { heartbeat: %s, timeout: %s, majority: %s }"
                             .formatted(
                                     oneOf("lowest-id", "ring-order"),
-                                    time(0.25),
-                                    time(0.7),
+                                    scaledDuration(0.25),
+                                    scaledDuration(0.7),
                                     oneOf(true, false));
             var lease =
                     "kind: lease, lasts: %s, renew: %s, ask: %s"
-                            .formatted(time(0.8), time(0.25), time(0.25));
+                            .formatted(
+                                    scaledDuration(0.8),
+                                    scaledDuration(0.25),
+                                    scaledDuration(0.25));
             add(
                     "  leadership: { %s, handover: { state: %s } }",
                     oneOf(election, election, presence, lease),
                     oneOf("replicated", "durable", "rebuilt"));
         }
 
-        private void recovery() {
+        private void addRecovery() {
             add("  recovery:");
             add("    strategy: { kind: %s%s }", strategy, strategySettings());
-            add("    timeout: %s", time(3));
+            add("    timeout: %s", scaledDuration(3));
             add("    starts: %s", oneOf("nothing", "crashed"));
             add("    stops: %s", oneOf("failed", "failed", "all"));
             if (random.nextBoolean(0.3)) {
                 // A shard has 1000 entities, so that it takes up to half a detection to take in.
-                add("    transfer: { batch: 500, ingest: %dus }", millis / oneOf(2, 20));
+                add("    transfer: { batch: 500, ingest: %dus }", detectionMillis / oneOf(2, 20));
             }
         }
 
@@ -205,43 +218,48 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
                 case "failover" ->
                         ", promote: %s, cooldown: %s, fencing: %s, awaitsReturn: %s"
                                 .formatted(
-                                        time(oneOf(0.0, 0.1, 0.5)),
-                                        time(oneOf(0.0, 0.0, 2.0)),
+                                        scaledDuration(oneOf(0.0, 0.1, 0.5)),
+                                        scaledDuration(oneOf(0.0, 0.0, 2.0)),
                                         oneOf("epoch", "epoch", "none"),
                                         oneOf(false, false, true));
                 case "restore" ->
                         ", checkpoints: { interval: %s, duration: %s }"
-                                .formatted(time(2), time(0.2));
+                                .formatted(scaledDuration(2), scaledDuration(0.2));
                 case "barrier-sync", "cascading" ->
                         ", sync: { takes: %s, failure: %s }"
-                                .formatted(time(0.1), oneOf("20%", "90%"));
-                case "noop" -> ", delay: " + time(oneOf(0.0, 0.3));
+                                .formatted(scaledDuration(0.1), oneOf("20%", "90%"));
+                case "noop" -> ", delay: " + scaledDuration(oneOf(0.0, 0.3));
                 default -> "";
             };
         }
 
-        private void workload() {
+        private void addWorkload() {
             if (clients == Clients.NONE) {
                 return;
             }
             add("workload:");
-            add("  rate: %d/h", Math.max(1, 3_600_000 / millis));
-            add("  service: %s", time(0.02));
+            add("  rate: %d/h", Math.max(1, 3_600_000 / detectionMillis));
+            add("  service: %s", scaledDuration(0.02));
             add("  writes: 50%%");
             if (clients == Clients.RETRYING) {
-                add("  clients: { timeout: %s, retries: %d }", time(0.4), random.nextInt(3));
+                add(
+                        "  clients: { timeout: %s, retries: %d }",
+                        scaledDuration(0.4), random.nextInt(3));
             }
         }
 
         /// Staggered pauses, swarm faults, or both.
-        private void faults() {
+        private void addFaults() {
             int kinds = random.nextInt(4);
             if (kinds != 0) {
                 add("faults:");
-                var down = time(oneOf(0.8, 1.2, 2.0));
-                var up = time(0.5) + ".." + time(oneOf(3.0, 6.0));
+                var down = scaledDuration(oneOf(0.8, 1.2, 2.0));
+                var up = scaledDuration(0.5) + ".." + scaledDuration(oneOf(3.0, 6.0));
                 for (int node = 0; node < partitions; node++) {
-                    add("  - during: %s..%s", time(4 * random.nextUniform()), time(CHAOS));
+                    add(
+                            "  - during: %s..%s",
+                            scaledDuration(4 * random.nextUniform()),
+                            scaledDuration(CHAOS_DETECTION_TIMES));
                     add(
                             "    flapping: { nodes: [n%d], down: %s, up: %s, by: pause }",
                             node, down, up);
@@ -252,8 +270,8 @@ record Combination(Base preset, String strategy, Replicas replicas, Clients clie
             }
         }
 
-        private String time(double detections) {
-            return Math.round(detections * millis) + "ms";
+        private String scaledDuration(double detections) {
+            return Math.round(detections * detectionMillis) + "ms";
         }
 
         @SafeVarargs

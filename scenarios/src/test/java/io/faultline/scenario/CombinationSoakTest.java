@@ -32,9 +32,9 @@ class CombinationSoakTest {
             System.getProperty(
                     "soak.seeds", Boolean.getBoolean("validation") ? "1..20000" : "1..60");
 
-    private static final Path FAILING = Path.of("target", "soak");
+    private static final Path FAILURE_DIRECTORY = Path.of("target", "soak");
 
-    private static final Set<String> BUILT_IN =
+    private static final Set<String> BUILT_IN_INVARIANTS =
             Invariant.all().stream()
                     .filter(Invariant::isLaw)
                     .map(Invariant::key)
@@ -63,14 +63,16 @@ class CombinationSoakTest {
                 "soak: seeds %s, %s runs, %s of %s combinations, %s runs failed%n",
                 SEEDS,
                 seeds.length,
-                LongStream.of(seeds).map(this::position).distinct().count(),
+                LongStream.of(seeds).map(this::combinationIndex).distinct().count(),
                 combinations.size(),
                 failures.values().stream()
                         .flatMap(List::stream)
                         .map(Failure::seed)
                         .distinct()
                         .count());
-        assertThat(failures.keySet()).as("failures; the scenarios are in %s", FAILING).isEmpty();
+        assertThat(failures.keySet())
+                .as("failures; the scenarios are in %s", FAILURE_DIRECTORY)
+                .isEmpty();
     }
 
     private static long[] seeds() {
@@ -82,12 +84,12 @@ class CombinationSoakTest {
         return seeds;
     }
 
-    private long position(long seed) {
+    private long combinationIndex(long seed) {
         return seed % combinations.size();
     }
 
     private String scenario(long seed) {
-        return combinations.get((int) position(seed)).scenario(seed);
+        return combinations.get((int) combinationIndex(seed)).scenario(seed);
     }
 
     private List<Failure> failures(long seed) {
@@ -104,7 +106,8 @@ class CombinationSoakTest {
     private static List<Failure> failures(long seed, Result result) {
         var failures = new ArrayList<Failure>();
         for (var judgement : result.verdict().judgements()) {
-            if (BUILT_IN.contains(judgement.name()) && judgement.answer() != Answer.HELD) {
+            if (BUILT_IN_INVARIANTS.contains(judgement.name())
+                    && judgement.answer() != Answer.HELD) {
                 failures.add(new Failure(seed, judgement.name(), judgement.finding()));
             }
         }
@@ -137,9 +140,10 @@ class CombinationSoakTest {
     private void report(List<Failure> ofAKind) throws IOException {
         var first = ofAKind.getFirst();
         System.out.printf("%s in %s runs:%n", first.kind(), ofAKind.size());
-        Files.createDirectories(FAILING);
+        Files.createDirectories(FAILURE_DIRECTORY);
         for (var failure : ofAKind.stream().limit(5).toList()) {
-            var file = FAILING.resolve("soak-" + failure.seed() + ".yaml").toAbsolutePath();
+            var file =
+                    FAILURE_DIRECTORY.resolve("soak-" + failure.seed() + ".yaml").toAbsolutePath();
             Files.writeString(file, scenario(failure.seed()));
             System.out.printf("  %s: %s%n", file, failure.detail());
         }

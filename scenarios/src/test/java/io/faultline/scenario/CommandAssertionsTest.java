@@ -15,7 +15,7 @@ import java.nio.file.Path;
 /// A command reports assertions through the files that the Antithesis SDKs use.
 class CommandAssertionsTest {
 
-    private static final String FALLBACK = ">>\"$ANTITHESIS_OUTPUT_DIR/sdk.jsonl\"";
+    private static final String APPEND_TO_SDK_FILE = ">>\"$ANTITHESIS_OUTPUT_DIR/sdk.jsonl\"";
 
     @TempDir private Path directory;
 
@@ -35,7 +35,8 @@ class CommandAssertionsTest {
                 "");
     }
 
-    private static String echo(String type, boolean mustHit, boolean hit, boolean condition) {
+    private static String echoAssertion(
+            String type, boolean mustHit, boolean hit, boolean condition) {
         return "echo '{ \"antithesis_assert\": {\"assert_type\": \"%s\", \"must_hit\": %s, \"hit\": %s, \"condition\": %s, \"message\": \"m\"}}' "
                 .formatted(type, mustHit, hit, condition);
     }
@@ -53,7 +54,7 @@ class CommandAssertionsTest {
     void theFallbackFileReportsAndDeclaresAssertions(
             String type, boolean mustHit, boolean hit, boolean condition, int exitCode)
             throws IOException {
-        var run = run(echo(type, mustHit, hit, condition) + FALLBACK);
+        var run = run(echoAssertion(type, mustHit, hit, condition) + APPEND_TO_SDK_FILE);
 
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
     }
@@ -70,7 +71,7 @@ class CommandAssertionsTest {
                                 + " && sync"
                                 + file
                                 + " && "
-                                + echo("always", true, true, false)
+                                + echoAssertion("always", true, true, false)
                                 + ">"
                                 + file);
 
@@ -82,11 +83,11 @@ class CommandAssertionsTest {
     void anAssertionThatCannotBeReadMakesTheRunInconclusive() throws IOException {
         var run =
                 run(
-                        echo("always", true, true, true)
-                                + FALLBACK
+                        echoAssertion("always", true, true, true)
+                                + APPEND_TO_SDK_FILE
                                 + "\n"
-                                + echo("alway", true, true, false)
-                                + FALLBACK);
+                                + echoAssertion("alway", true, true, false)
+                                + APPEND_TO_SDK_FILE);
 
         assertThat(run.summary())
                 .startsWith("INCONCLUSIVE  inline: app reported an assertion at")
@@ -96,8 +97,8 @@ class CommandAssertionsTest {
     @Test
     void aLastLineNeedsNoLineBreak() throws IOException {
         assertThat(
-                        run(echo("always", true, true, false).replace("echo", "printf %s")
-                                        + FALLBACK)
+                        run(echoAssertion("always", true, true, false).replace("echo", "printf %s")
+                                        + APPEND_TO_SDK_FILE)
                                 .summary())
                 .startsWith("VIOLATED");
     }

@@ -72,7 +72,7 @@ class CommandCrashTest {
 
     @Test
     void theCrashesOfNodeAreRecognisedAndItsLoggedErrorsAreNot() {
-        InstalledPrograms.assume("node");
+        InstalledPrograms.assumeInstalled("node");
 
         assertCrashes(
                 PROGRAMS,
@@ -100,7 +100,7 @@ class CommandCrashTest {
 
     @Test
     void theCrashesOfPythonAreRecognisedAndItsLoggedErrorsAreNot() {
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
 
         assertCrashes(
                 PROGRAMS,
@@ -121,7 +121,7 @@ class CommandCrashTest {
 
     @Test
     void aCrashIsRecognisedInAChildWhoseOutputIsDiscarded() {
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
 
         assertCrashes(
                 PROGRAMS,
@@ -137,7 +137,7 @@ class CommandCrashTest {
     @Tag("languages")
     void thePanicsOfGoAreRecognisedAndARecoveredOneIsNot(@TempDir Path directory)
             throws IOException, InterruptedException {
-        InstalledPrograms.assume("go");
+        InstalledPrograms.assumeInstalled("go");
         var build =
                 new ProcessBuilder(
                                 "go",
@@ -183,7 +183,7 @@ class CommandCrashTest {
 
     @Test
     void aCrashAtStartUpIsQuotedByItsErrorAndItsStackIsShown() {
-        InstalledPrograms.assume("node");
+        InstalledPrograms.assumeInstalled("node");
 
         var summary =
                 Run.of(

@@ -50,9 +50,13 @@ class CommandTest {
         script("start", "echo found");
         sketch("{ command: [./start] }");
         var text =
-                ScenarioPathRewriter.outOf(project, Files.readString(project.resolve("app.yaml")));
+                ScenarioPathRewriter.toAbsolute(
+                        project, Files.readString(project.resolve("app.yaml")));
 
-        var moved = write("a/b/app.yaml", ScenarioPathRewriter.into(project.resolve("a/b"), text));
+        var moved =
+                write(
+                        "a/b/app.yaml",
+                        ScenarioPathRewriter.toRelative(project.resolve("a/b"), text));
 
         assertThat(ServerScenarios.printed(Sketch.of(Source.of(moved)).run(), "app"))
                 .containsExactly("found");
@@ -131,7 +135,7 @@ class CommandTest {
         var scenario = sketch("{ command: [ls] }").scenario();
         var results = project.resolve("out/run");
         var stored =
-                ScenarioPathRewriter.into(
+                ScenarioPathRewriter.toRelative(
                         Files.createDirectories(results), ScenarioWriter.write(scenario));
 
         assertThat(

@@ -84,7 +84,7 @@ class DatabaseServicesTest {
                 .anyMatch(line -> line.matches("lost updates [1-9]\\d*"));
     }
 
-    private Sketch keys(String... commands) {
+    private Sketch keysScenario(String... commands) {
         return scenario("keys.yaml")
                 .with("programs.client.arguments", "['" + String.join("', '", commands) + "']");
     }
@@ -93,7 +93,7 @@ class DatabaseServicesTest {
     @CsvSource({"crash, :0", "kill, :0", "graceful-stop, :6"})
     void redisKeepsRecentKeysOnlyIfItIsStoppedGracefully(String fault, String kept) {
         var run =
-                keys(
+                keysScenario(
                                 "SET a 1 EX 15",
                                 "HSET b f 1",
                                 "RPUSH c 1",
@@ -114,7 +114,7 @@ class DatabaseServicesTest {
     @CsvSource({"3500, :0", "3700, :1"})
     void redisSavesASingleChangeAfterAnHour(int crash, String kept) {
         var run =
-                keys("SET a 1", "3800", "EXISTS a")
+                keysScenario("SET a 1", "3800", "EXISTS a")
                         .chaos("3900s")
                         .fault("{ at: " + crash + "s, for: 1s, crash: { nodes: [cache] } }")
                         .run();
@@ -123,7 +123,7 @@ class DatabaseServicesTest {
 
     @Test
     void redisDoesNotStartFromACorruptSnapshot() {
-        keys("SET a 1", "SAVE")
+        keysScenario("SET a 1", "SAVE")
                 .fault("{ at: 0s, for: 3s, disk-corruption: { nodes: [cache] } }")
                 .fault("{ at: 5s, for: 1s, kill: { nodes: [cache] } }")
                 .observed("{ by: cache, printed: { line: /Wrong RDB checksum/ } }")

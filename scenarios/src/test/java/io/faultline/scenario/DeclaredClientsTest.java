@@ -48,7 +48,7 @@ class DeclaredClientsTest {
     private static final String TRANSACTIONS =
             HTTP + "transaction: { post: /transactions, json: $operations }";
 
-    private static final List<String> OF_ORDERS =
+    private static final List<String> ORDER_CHECKS =
             List.of(
                     "exactly-once",
                     "at-least-once",
@@ -56,30 +56,35 @@ class DeclaredClientsTest {
                     "order-per-key",
                     "read-your-writes",
                     "convergence");
-    private static final List<String> OF_TRANSACTIONS =
+    private static final List<String> TRANSACTION_CHECKS =
             List.of("read-committed", "snapshot-isolation", "serializable", "strict-serializable");
 
-    /// @param tripped the checks that must be violated; the others must hold
-    record Case(Flaw flaw, String client, List<String> checks, List<String> tripped) {
-        Case(Flaw flaw, String client, List<String> checks, String... tripped) {
-            this(flaw, client, checks, List.of(tripped));
+    /// @param violatedChecks the checks that must be violated; the others must hold
+    record Case(Flaw flaw, String client, List<String> checks, List<String> violatedChecks) {
+        Case(Flaw flaw, String client, List<String> checks, String... violatedChecks) {
+            this(flaw, client, checks, List.of(violatedChecks));
         }
 
         @Override
         public String toString() {
-            return flaw + " trips " + tripped + " of " + checks;
+            return flaw + " trips " + violatedChecks + " of " + checks;
         }
     }
 
     static Stream<Case> cases() {
         var ofValues = List.of("linearizable", "read-your-writes");
         return Stream.of(
-                new Case(Flaw.NONE, ORDERS, OF_ORDERS),
-                new Case(Flaw.NO_DEDUPLICATION, ORDERS, OF_ORDERS, "exactly-once", "at-most-once"),
+                new Case(Flaw.NONE, ORDERS, ORDER_CHECKS),
+                new Case(
+                        Flaw.NO_DEDUPLICATION,
+                        ORDERS,
+                        ORDER_CHECKS,
+                        "exactly-once",
+                        "at-most-once"),
                 new Case(
                         Flaw.DROPS,
                         ORDERS,
-                        OF_ORDERS,
+                        ORDER_CHECKS,
                         "exactly-once",
                         "at-least-once",
                         "read-your-writes"),
@@ -88,8 +93,8 @@ class DeclaredClientsTest {
                         ORDERS,
                         List.of("at-least-once", "read-your-writes"),
                         "read-your-writes"),
-                new Case(Flaw.PUBLISHES_LATE, ORDERS, OF_ORDERS, "order-per-key"),
-                new Case(Flaw.DUAL_WRITE, ORDERS, OF_ORDERS, "convergence"),
+                new Case(Flaw.PUBLISHES_LATE, ORDERS, ORDER_CHECKS, "order-per-key"),
+                new Case(Flaw.DUAL_WRITE, ORDERS, ORDER_CHECKS, "convergence"),
                 new Case(Flaw.NONE, REGISTERS, ofValues),
                 new Case(Flaw.WRITES_BEHIND, REGISTERS, ofValues, ofValues),
                 new Case(Flaw.NONE, LISTS, List.of("linearizable", "exactly-once")),
@@ -101,26 +106,26 @@ class DeclaredClientsTest {
                         "exactly-once"),
                 new Case(Flaw.NONE, BANK, List.of("conserved-total")),
                 new Case(Flaw.NO_LOCK, BANK, List.of("conserved-total"), "conserved-total"),
-                new Case(Flaw.NONE, TRANSACTIONS, OF_TRANSACTIONS),
+                new Case(Flaw.NONE, TRANSACTIONS, TRANSACTION_CHECKS),
                 new Case(
                         Flaw.SNAPSHOTS,
                         TRANSACTIONS,
-                        OF_TRANSACTIONS,
+                        TRANSACTION_CHECKS,
                         "serializable",
                         "strict-serializable"),
                 new Case(
                         Flaw.READS_COMMITTED,
                         TRANSACTIONS,
-                        OF_TRANSACTIONS,
+                        TRANSACTION_CHECKS,
                         "snapshot-isolation",
                         "serializable",
                         "strict-serializable"),
-                new Case(Flaw.NO_ROLLBACK, TRANSACTIONS, OF_TRANSACTIONS, OF_TRANSACTIONS));
+                new Case(Flaw.NO_ROLLBACK, TRANSACTIONS, TRANSACTION_CHECKS, TRANSACTION_CHECKS));
     }
 
     /// The checks that have a mutant here.
-    static Stream<String> tripped() {
-        return cases().flatMap(it -> it.tripped.stream());
+    static Stream<String> checksWithMutants() {
+        return cases().flatMap(it -> it.violatedChecks.stream());
     }
 
     /// @param settings paths, each followed by its value
@@ -146,7 +151,7 @@ class DeclaredClientsTest {
         return new ScenarioParser(Judge.VOCABULARY).parse(new Source("shop.yaml", text), sets);
     }
 
-    private static Run orders(Flaw flaw, String... settings) {
+    private static Run runOrders(Flaw flaw, String... settings) {
         return Run.of(scenario(flaw, ORDERS, List.of("exactly-once"), settings), "", "");
     }
 
@@ -165,7 +170,7 @@ class DeclaredClientsTest {
 
     @Test
     void faultsWaitForASlowServiceAndARetryIsOneCall() {
-        var run = orders(Flaw.STARTS_SLOWLY).mustHold();
+        var run = runOrders(Flaw.STARTS_SLOWLY).mustHold();
         var chaos = run.result().phases().chaos();
         assertThat(Duration.ofNanos(chaos.nanos()))
                 .isBetween(Duration.ofSeconds(9), Duration.ofSeconds(10));
@@ -178,7 +183,7 @@ class DeclaredClientsTest {
         assertThat(
                         run.result().clientHistory().calls().stream()
                                 .filter(it -> it.operation().equals("add"))
-                                .map(ClientCall::written))
+                                .map(ClientCall::writtenValue))
                 .doesNotHaveDuplicates();
     }
 
@@ -211,10 +216,11 @@ class DeclaredClientsTest {
                         + LateDeadlock.class.getName().replace("$", "$$")
                         + ", arguments: [%s] }";
         var healthy =
-                orders(Flaw.STARTS_SLOWLY, "programs.other", program.formatted(600_000)).mustHold();
+                runOrders(Flaw.STARTS_SLOWLY, "programs.other", program.formatted(600_000))
+                        .mustHold();
         long end = Duration.ofNanos(healthy.result().phases().end().nanos()).toMillis();
 
-        var run = orders(Flaw.STARTS_SLOWLY, "programs.other", program.formatted(end - 10));
+        var run = runOrders(Flaw.STARTS_SLOWLY, "programs.other", program.formatted(end - 10));
 
         assertThat(run.result().trace().only(ThreadDeadlock.class)).hasSize(1);
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
@@ -230,10 +236,14 @@ class DeclaredClientsTest {
             var judgement = judgement(run, check);
             assertThat(judgement.answer())
                     .as(() -> check + " in " + run.summary())
-                    .isEqualTo(expected.tripped.contains(check) ? Answer.VIOLATED : Answer.HELD);
-            assertThat(judgement.witness().isPresent()).isEqualTo(expected.tripped.contains(check));
+                    .isEqualTo(
+                            expected.violatedChecks.contains(check)
+                                    ? Answer.VIOLATED
+                                    : Answer.HELD);
+            assertThat(judgement.witness().isPresent())
+                    .isEqualTo(expected.violatedChecks.contains(check));
         }
-        assertThat(run.held()).as(run::summary).isEqualTo(expected.tripped.isEmpty());
+        assertThat(run.held()).as(run::summary).isEqualTo(expected.violatedChecks.isEmpty());
     }
 
     @ParameterizedTest
@@ -253,7 +263,9 @@ class DeclaredClientsTest {
     @Tag("programs")
     void aMisconfiguredClientIsInconclusiveWithTheReason(
             String setting, String value, String reason) {
-        var run = orders(Flaw.NONE, "clients.buyer." + setting, value, "clients.readyWithin", "3s");
+        var run =
+                runOrders(
+                        Flaw.NONE, "clients.buyer." + setting, value, "clients.readyWithin", "3s");
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(judgement(run, "clients are ready").finding()).contains(reason);
         assertThat(run.result().trace().has(FaultInjected.class)).isFalse();
@@ -263,7 +275,7 @@ class DeclaredClientsTest {
     @Tag("slow")
     @Tag("programs")
     void theWriteOfTheWarmupAloneIsInconclusive() {
-        var run = orders(Flaw.TAKES_ONE_ORDER);
+        var run = runOrders(Flaw.TAKES_ONE_ORDER);
         assertThat(run.result().verdict().answer()).as(run::summary).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(judgement(run, "clients changed the state").finding())
                 .startsWith("buyer: no write succeeded after the warm-up");
@@ -324,7 +336,7 @@ class DeclaredClientsTest {
     @Tag("programs")
     void aRestartedClientWritesNewIdsAndFinishes() {
         var run =
-                orders(Flaw.NONE, "faults", "[{ at: 2s, for: 1s, crash: { nodes: [buyer] } }]")
+                runOrders(Flaw.NONE, "faults", "[{ at: 2s, for: 1s, crash: { nodes: [buyer] } }]")
                         .mustHold();
         assertThat(
                         lines(run)
@@ -342,7 +354,7 @@ class DeclaredClientsTest {
                 scenario(
                         Flaw.NONE,
                         ORDERS,
-                        OF_ORDERS,
+                        ORDER_CHECKS,
                         "clients.second",
                         "{ " + BANK + " }",
                         "swarm",

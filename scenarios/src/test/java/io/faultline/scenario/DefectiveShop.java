@@ -50,7 +50,7 @@ final class DefectiveShop {
     private static final long WORK_MILLIS = 20;
 
     private final Flaw flaw;
-    private final long started = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final List<String> orders = new ArrayList<>();
     private final List<String> published = new ArrayList<>();
     private final Map<String, String> values = new HashMap<>();
@@ -74,7 +74,7 @@ final class DefectiveShop {
             var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             var path = exchange.getRequestURI().getPath().substring(1).split("/");
             var response =
-                    flaw == Flaw.STARTS_SLOWLY && System.nanoTime() - started < 8e9
+                    flaw == Flaw.STARTS_SLOWLY && System.nanoTime() - startNanos < 8e9
                             ? new Response(503, "starting")
                             : respond(
                                     exchange.getRequestMethod(),
@@ -128,7 +128,7 @@ final class DefectiveShop {
         }
     }
 
-    private static void later(long millis, Runnable action) {
+    private static void runLater(long millis, Runnable action) {
         new Thread(
                         () -> {
                             work(millis);
@@ -147,12 +147,12 @@ final class DefectiveShop {
             return Response.OK;
         }
         if (flaw == Flaw.WRITES_BEHIND) {
-            later(400, () -> orders.add(key));
+            runLater(400, () -> orders.add(key));
         } else {
             orders.add(key);
         }
         if (flaw != Flaw.DUAL_WRITE || !isTenth) {
-            later(
+            runLater(
                     flaw == Flaw.PUBLISHES_LATE && isTenth ? 900 : 100,
                     () -> published.addAll(List.of(key, key)));
         }
@@ -163,7 +163,7 @@ final class DefectiveShop {
         var before = values.getOrDefault(key, "");
         work(WORK_MILLIS);
         if (flaw == Flaw.WRITES_BEHIND) {
-            later(400, () -> values.put(key, id));
+            runLater(400, () -> values.put(key, id));
         } else {
             values.put(
                     key,

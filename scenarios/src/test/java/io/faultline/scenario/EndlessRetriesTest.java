@@ -27,10 +27,10 @@ class EndlessRetriesTest {
             observe: { messages: false }
             """;
 
-    private static final String STEADY = ", backoff: { base: 1s, factor: 1 }";
+    private static final String CONSTANT_BACKOFF = ", backoff: { base: 1s, factor: 1 }";
 
     @ParameterizedTest
-    @ValueSource(strings = {"5000" + STEADY, "unlimited" + STEADY, "unlimited"})
+    @ValueSource(strings = {"5000" + CONSTANT_BACKOFF, "unlimited" + CONSTANT_BACKOFF, "unlimited"})
     void attemptsThatAllTimeOutAreALivelock(String attempts) {
         var result = run(SYSTEM, "timeout: 4s, attempts: " + attempts, "10m");
 
@@ -44,14 +44,14 @@ class EndlessRetriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"timeout: 20s", "timeout: 20s, phaseFailure: 30%"})
     void attemptsThatCanSucceedAreNotALivelock(String settings) {
-        var result = run(SYSTEM, settings + ", attempts: unlimited" + STEADY, "10m");
+        var result = run(SYSTEM, settings + ", attempts: unlimited" + CONSTANT_BACKOFF, "10m");
 
         assertThat(result.verdict().exitCode()).isZero();
     }
 
     @Test
     void aRunWithOnlyAFewTimeoutsIsInconclusive() {
-        var result = run(SYSTEM, "timeout: 4s, attempts: 5000" + STEADY, "20s");
+        var result = run(SYSTEM, "timeout: 4s, attempts: 5000" + CONSTANT_BACKOFF, "20s");
 
         assertThat(judgement(result, "never").answer()).isEqualTo(Answer.INCONCLUSIVE);
     }

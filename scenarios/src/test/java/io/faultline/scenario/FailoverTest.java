@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `expect.failover` judges the time during a fault, if the system should survive it.
 class FailoverTest {
 
-    private static Judgement failover(String timeout, String faults) {
+    private static Judgement failoverJudgement(String timeout, String faults) {
         return InlineRuns.judgement(
                 run(
                         "replicas: 2",
@@ -31,8 +31,8 @@ class FailoverTest {
     void aClientThatWaitsTooLongForAPausedReplicaViolatesFailover() {
         var pause = "{ at: 2s, for: 6s, pause: { nodes: [web1] } }";
 
-        assertThat(failover("5s", pause).answer()).isEqualTo(Answer.VIOLATED);
-        assertThat(failover("500ms", pause).answer()).isEqualTo(Answer.HELD);
+        assertThat(failoverJudgement("5s", pause).answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(failoverJudgement("500ms", pause).answer()).isEqualTo(Answer.HELD);
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class FailoverTest {
                         + " nodes: [web2], factor: 2 } } | INCONCLUSIVE"
             })
     void failoverIsCheckedOnlyWhileExactlyOneReplicaIsLost(String faults, Answer answer) {
-        assertThat(failover("5s", faults).answer()).isEqualTo(answer);
+        assertThat(failoverJudgement("5s", faults).answer()).isEqualTo(answer);
     }
 
     @Test

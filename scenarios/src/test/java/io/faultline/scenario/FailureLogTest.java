@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /// clean one, or one message says why not.
 class FailureLogTest {
 
-    private static final String CLEAN = "n3 5s..8s, n1 12500ms..14s, n2 20s";
+    private static final String EXPECTED_OUTAGES = "n3 5s..8s, n1 12500ms..14s, n2 20s";
 
     @TempDir private Path folder;
 
@@ -69,7 +69,7 @@ class FailureLogTest {
                 + outage.up().map(up -> ".." + Durations.print(up)).orElse("");
     }
 
-    private List<String> refusal(String csv, String file) throws IOException {
+    private List<String> errorMessages(String csv, String file) throws IOException {
         try {
             read(csv.getBytes(StandardCharsets.UTF_8), file);
         } catch (ScenarioException e) {
@@ -103,14 +103,15 @@ class FailureLogTest {
                 "Node,Down (ms),Duration [min]\nn3,5000,0.05\nn1,12500,0.025\nn2,20000,\n",
             })
     void equivalentCsvFormatsYieldTheSameOutages(String csv) throws IOException {
-        assertThat(outages(csv)).isEqualTo(CLEAN);
+        assertThat(outages(csv)).isEqualTo(EXPECTED_OUTAGES);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "windows-1252"})
     void theEncodingIsDetected(String encoding) throws IOException {
         var csv = "node,down,up,why\nn3,5,8,Kühlung\nn1,12.5,14,\nn2,20,,\n";
-        assertThat(outages(csv.getBytes(Charset.forName(encoding)), "log.csv")).isEqualTo(CLEAN);
+        assertThat(outages(csv.getBytes(Charset.forName(encoding)), "log.csv"))
+                .isEqualTo(EXPECTED_OUTAGES);
     }
 
     @Test
@@ -164,7 +165,7 @@ class FailureLogTest {
         assertThat(outages(log.getBytes(StandardCharsets.UTF_8), file))
                 .isEqualTo("n2 0ms..1m, n3 30s..40s");
         assertThat(remarks).containsExactly("log.csv: skipped 1 row that ended before 'start'");
-        assertThat(refusal(log, "{ name: log.csv, start: 2005-06-22 }"))
+        assertThat(errorMessages(log, "{ name: log.csv, start: 2005-06-22 }"))
                 .containsExactly("log.csv: has no row that ends after 'start'");
     }
 
@@ -172,7 +173,7 @@ class FailureLogTest {
     @ValueSource(strings = {"00:00:05", "0:05", "soon", "21 Juin 2005"})
     void aRepeatedTimeFormatErrorIsReportedOnce(String time) throws IOException {
         var log = "node,down,up\n" + "n3,%s,\n".formatted(time).repeat(3_000);
-        assertThat(refusal(log, "log.csv"))
+        assertThat(errorMessages(log, "log.csv"))
                 .singleElement()
                 .asString()
                 .startsWith(
@@ -210,7 +211,7 @@ class FailureLogTest {
             })
     void anAmbiguousOrMalformedLogIsRejectedWithTheReason(String log, String message)
             throws IOException {
-        assertThat(refusal(log.replace("\\n", "\n"), "log.csv"))
+        assertThat(errorMessages(log.replace("\\n", "\n"), "log.csv"))
                 .singleElement()
                 .asString()
                 .contains(message);
@@ -227,11 +228,11 @@ class FailureLogTest {
         var file = "{ name: log.csv, hosts: { db-01: n1, db-02: n5 } }";
         assertThat(outages(log.getBytes(StandardCharsets.UTF_8), file))
                 .isEqualTo("n5 5s..8s, n1 6s..7s, n5 9s..10s");
-        assertThat(refusal(log, "{ name: log.csv, hosts: { db-01: n1 } }"))
+        assertThat(errorMessages(log, "{ name: log.csv, hosts: { db-01: n1 } }"))
                 .containsExactly(
                         "log.csv:2:1: the host 'db-02' is not mapped to a node; add it to 'hosts'"
                                 + " (and likewise for 1 more value)");
-        assertThat(refusal("node,down\na,1\nb,1\nc,1\nd,1\ne,1\nf,1\ng,1\nh,1\n", "log.csv"))
+        assertThat(errorMessages("node,down\na,1\nb,1\nc,1\nd,1\ne,1\nf,1\ng,1\nh,1\n", "log.csv"))
                 .containsExactly(
                         "log.csv:8:1: the system has only 6 nodes (this file has 8 hosts)");
     }
@@ -258,13 +259,13 @@ class FailureLogTest {
         for (int i = 0; i < 7_000; i++) {
             rows.append("n1,").append(i % 90 + 2).append(",1\n");
         }
-        var refusal = refusal(rows.toString(), "log.csv");
+        var refusal = errorMessages(rows.toString(), "log.csv");
         assertThat(refusal).hasSize(21);
         assertThat(refusal.getFirst())
                 .isEqualTo("log.csv:2:1: outages[0]: up must not be earlier than down");
         assertThat(refusal.getLast())
                 .isEqualTo("log.csv: and 6 980 more; fix the errors above first");
-        assertThat(refusal("node,down\n" + "n1,200\n".repeat(9), "log.csv"))
+        assertThat(errorMessages("node,down\n" + "n1,200\n".repeat(9), "log.csv"))
                 .containsExactly(
                         "log.csv:2:1: 200s is after the end of the run at 110s; the same applies to"
                                 + " 8 more outages; use 'during' instead of 'at' to end them all");
@@ -304,7 +305,7 @@ class FailureLogTest {
 
     @Test
     void aColumnUnitThatContradictsTheScenarioIsRejected() throws IOException {
-        assertThat(refusal("node,down_ms,up_ms\nn3,5,8\n", "{ name: log.csv, unit: us }"))
+        assertThat(errorMessages("node,down_ms,up_ms\nn3,5,8\n", "{ name: log.csv, unit: us }"))
                 .containsExactly(
                         "log.csv: the column 'down_ms' is in ms, but the scenario says us; remove"
                                 + " one of them");

@@ -32,7 +32,7 @@ class FallbackSummaryTest {
 
     @Test
     void theNoteOfAFallbackFollowsTheFirstLineUnlikeOtherNotes() {
-        assertThat(summary(Note.FALLBACK))
+        assertThat(summary(Note.FALLBACK_TOPIC))
                 .element(1)
                 .isEqualTo("  note  fallback: db is a substitute");
         assertThat(summary("substitute"))

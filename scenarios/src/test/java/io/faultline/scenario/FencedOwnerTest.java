@@ -1,7 +1,7 @@
 package io.faultline.scenario;
 
 import static io.faultline.scenario.InlineRuns.judgement;
-import static io.faultline.scenario.InlineRuns.measured;
+import static io.faultline.scenario.InlineRuns.metricStatistic;
 import static io.faultline.scenario.InlineRuns.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +41,7 @@ class FencedOwnerTest {
         return "members: { noQuorum: { reaction: %s, silence: %ss } }".formatted(reaction, silence);
     }
 
-    private static Result cutOff(String members, int until) {
+    private static Result runWithIsolatedOwner(String members, int until) {
         return run(SYSTEM, "epoch", members, until, "isolation");
     }
 
@@ -60,10 +60,10 @@ class FencedOwnerTest {
         "pause, 29"
     })
     void anOwnerThatFencesItselfInTimeIsSafeHoweverLongItIsIsolated(String reaction, int until) {
-        var result = cutOff(noQuorum(reaction, 3), until);
+        var result = runWithIsolatedOwner(noQuorum(reaction, 3), until);
 
         assertThat(answers(result)).containsExactly(Answer.HELD, Answer.HELD);
-        assertThat(measured(result, "buckets.duplicated", Plain.VALUE)).isZero();
+        assertThat(metricStatistic(result, "buckets.duplicated", Plain.VALUE)).isZero();
         assertThat(result.trace().has(MemberReturned.class)).isTrue();
     }
 
@@ -71,12 +71,13 @@ class FencedOwnerTest {
     void anExpiredLeaseIsAFence() {
         var members = "members: { leaseOver: { reaction: refuse-all, lasts: 3s, renew: 1s } }";
 
-        assertThat(answers(cutOff(members, 29))).containsExactly(Answer.HELD, Answer.HELD);
+        assertThat(answers(runWithIsolatedOwner(members, 29)))
+                .containsExactly(Answer.HELD, Answer.HELD);
     }
 
     @Test
     void twoOwnersAreOneSplitBrainWithoutAnyClient() {
-        var result = cutOff("", 30);
+        var result = runWithIsolatedOwner("", 30);
 
         assertThat(answers(result)).containsExactly(Answer.VIOLATED, Answer.VIOLATED);
         assertThat(result.findings())
@@ -97,28 +98,32 @@ class FencedOwnerTest {
 
     @Test
     void aFenceThatComesAfterTheTakeoverEndsTheSplitBrain() {
-        var result = cutOff(noQuorum("refuse-all", 10), 30);
+        var result = runWithIsolatedOwner(noQuorum("refuse-all", 10), 30);
 
         assertThat(answers(result)).containsExactly(Answer.VIOLATED, Answer.VIOLATED);
-        assertThat(measured(result, "stale.time", Plain.MAX)).isBetween(2e9, 5e9);
+        assertThat(metricStatistic(result, "stale.time", Plain.MAX)).isBetween(2e9, 5e9);
     }
 
     @Test
     void anOwnerThatOnlyStepsDownIsNotFenced() {
-        assertThat(answers(cutOff(noQuorum("step-down", 3), 30)))
+        assertThat(answers(runWithIsolatedOwner(noQuorum("step-down", 3), 30)))
                 .containsExactly(Answer.VIOLATED, Answer.VIOLATED);
     }
 
     @Test
     void anOwnerThatRefusesWritesServesStaleReadsButIsNoSecondWriter() {
-        assertThat(answers(cutOff(noQuorum("refuse-writes", 3), 30)))
+        assertThat(answers(runWithIsolatedOwner(noQuorum("refuse-writes", 3), 30)))
                 .containsExactly(Answer.VIOLATED, Answer.HELD);
     }
 
     @Test
     void fencingShortensTheWindowOfLostWrites() {
-        double fenced = measured(cutOff(noQuorum("refuse-all", 3), 30), "writes.lost", Plain.MAX);
-        double unfenced = measured(cutOff("", 30), "writes.lost", Plain.MAX);
+        double fenced =
+                metricStatistic(
+                        runWithIsolatedOwner(noQuorum("refuse-all", 3), 30),
+                        "writes.lost",
+                        Plain.MAX);
+        double unfenced = metricStatistic(runWithIsolatedOwner("", 30), "writes.lost", Plain.MAX);
 
         assertThat(fenced).isLessThan(unfenced - 2e9);
     }

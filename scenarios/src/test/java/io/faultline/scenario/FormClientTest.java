@@ -29,7 +29,7 @@ class FormClientTest {
     @BeforeAll
     static void requireNode() {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("node");
+        InstalledPrograms.assumeInstalled("node");
     }
 
     private static Run run(String requests, boolean isBroken, String fault, String check) {

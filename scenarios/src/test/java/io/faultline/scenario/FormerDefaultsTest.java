@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 class FormerDefaultsTest {
 
     private static final String HEAD = "name: old\nphases: { chaos: 5s }\n";
-    private static final String REST = HEAD + "topology: { partitions: 3 }\n";
+    private static final String MINIMAL_SCENARIO = HEAD + "topology: { partitions: 3 }\n";
 
     /// What the first version did with that, in terms of the second.
-    private static final String SAID =
+    private static final String EXPLICIT_V1_DEFAULTS =
             """
             expect: { promises: all }
             topology: { partitions: 3, inStep: true }
@@ -34,7 +34,7 @@ class FormerDefaultsTest {
             """;
 
     static Stream<FormerDefault> rows() {
-        return FormerDefaults.V1.former().stream();
+        return FormerDefaults.V1.formerDefaults().stream();
     }
 
     @ParameterizedTest
@@ -77,18 +77,20 @@ class FormerDefaultsTest {
 
     @Test
     void aV1ScenarioEqualsAV2ScenarioWithTheFormerDefaultsMadeExplicit() {
-        var old = read("apiVersion: faultline/v1\n" + REST);
+        var old = read("apiVersion: faultline/v1\n" + MINIMAL_SCENARIO);
 
         assertThat(old)
-                .isEqualTo(read("apiVersion: faultline/v2\n" + SAID + HEAD))
-                .isNotEqualTo(read("apiVersion: faultline/v2\n" + REST));
+                .isEqualTo(read("apiVersion: faultline/v2\n" + EXPLICIT_V1_DEFAULTS + HEAD))
+                .isNotEqualTo(read("apiVersion: faultline/v2\n" + MINIMAL_SCENARIO));
         assertThat(read(ScenarioWriter.write(old))).isEqualTo(old);
     }
 
     @Test
     void aV1ScenarioRejectsV2Settings() {
-        assertThatThrownBy(
-                        () -> read("apiVersion: faultline/v1\nexpect: { promises: all }\n" + REST))
+        assertThatThrownBy(() ->
+                        read(
+                                "apiVersion: faultline/v1\nexpect: { promises: all }\n"
+                                        + MINIMAL_SCENARIO))
                 .hasMessageContaining("2:11: 'promises' requires faultline/v2");
     }
 
@@ -96,7 +98,7 @@ class FormerDefaultsTest {
     @Test
     void aV2ScenarioThatExpectsRecoveryFromAPermanentCrashGetsAWarning() {
         var crash =
-                REST
+                MINIMAL_SCENARIO
                         + "faults: [{ at: 1s, crash: { partitions: [P1] } }]\n"
                         + "expect: { sometimes: [recovery-completed] }\n";
         assertThat(remarks("apiVersion: faultline/v2\n" + crash))

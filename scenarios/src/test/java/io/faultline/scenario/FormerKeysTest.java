@@ -97,7 +97,7 @@ class FormerKeysTest {
         var setting = written + ": 2ms";
         var scenario = parse(setting);
 
-        assertThat(Axis.around(scenario, source(setting), path))
+        assertThat(Axis.aroundCurrentValues(scenario, source(setting), path))
                 .containsExactly(Axis.parse(path + "=1ms,2ms,4ms"));
         assertThat(
                         Constraints.parse(List.of(path + " > 3ms"), scenario, List.of())
@@ -113,7 +113,8 @@ class FormerKeysTest {
                         .replace("stepTime:", "stepsTake:");
 
         assertThat(stored).isNotEqualTo(current);
-        assertThat(PlanNormalizer.ofRuns(stored)).isEqualTo(PlanNormalizer.ofRuns(current));
+        assertThat(PlanNormalizer.normalizeForRuns(stored))
+                .isEqualTo(PlanNormalizer.normalizeForRuns(current));
     }
 
     @Test
@@ -123,10 +124,11 @@ class FormerKeysTest {
                 {"values":{"programs.%1$s":"x"},"replay":"run --set programs.%1$s=x","skipped":"%2$s"}
                 """;
 
-        assertThat(PlanNormalizer.ofSweep(cell.formatted("stepsTake", "old wording")))
-                .isEqualTo(PlanNormalizer.ofSweep(cell.formatted("stepTime", "new wording")))
+        assertThat(PlanNormalizer.normalizeSweep(cell.formatted("stepsTake", "old wording")))
+                .isEqualTo(PlanNormalizer.normalizeSweep(cell.formatted("stepTime", "new wording")))
                 .isNotEqualTo(
-                        PlanNormalizer.ofSweep(cell.formatted("preemptEvery", "new wording")));
+                        PlanNormalizer.normalizeSweep(
+                                cell.formatted("preemptEvery", "new wording")));
     }
 
     @Test
@@ -140,7 +142,7 @@ class FormerKeysTest {
     void theReferenceNamesTheFormerKey() {
         var text = new SettingsReference(Map.of()).with("scenario", "programs", Programs.class);
 
-        assertThat(text.of("scenario").getFirst().rows())
+        assertThat(text.sectionsOf("scenario").getFirst().rows())
                 .filteredOn(row -> row.getFirst().equals("`preemptEvery`"))
                 .singleElement()
                 .satisfies(row -> {

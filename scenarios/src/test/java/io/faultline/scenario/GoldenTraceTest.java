@@ -30,7 +30,7 @@ class GoldenTraceTest {
     /// All but the incidents, whose pages have what they do: see `MuseumTest`.
     static List<String> names() {
         return Catalogue.load().names().stream()
-                .filter(name -> !name.startsWith(Museum.PACK))
+                .filter(name -> !name.startsWith(Museum.CATALOGUE_PREFIX))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LoadedServers.times;
+import static io.faultline.scenario.LoadedServers.observationSeconds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,8 +34,8 @@ class HealthCheckTest {
                         """,
                         SERVER);
 
-        assertThat(times(result, ProgramHealthy.class, "db")).containsExactly(3.0);
-        assertThat(times(result, ProgramStarted.class, "proxy")).containsExactly(3.0);
+        assertThat(observationSeconds(result, ProgramHealthy.class, "db")).containsExactly(3.0);
+        assertThat(observationSeconds(result, ProgramStarted.class, "proxy")).containsExactly(3.0);
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class HealthCheckTest {
                         """,
                         SERVER, pause);
 
-        assertThat(times(result, ProgramStarted.class, "web")).hasSize(starts);
+        assertThat(observationSeconds(result, ProgramStarted.class, "web")).hasSize(starts);
         assertThat(InlineRuns.judgement(result, "never unplanned-exit").finding())
                 .endsWith(
                         starts == 1
@@ -89,7 +89,7 @@ class HealthCheckTest {
                                 .map(ProgramUnhealthy::reason)
                                 .findFirst())
                 .isEqualTo(Optional.ofNullable(reason));
-        assertThat(times(result, ProgramStarted.class, "app"))
+        assertThat(observationSeconds(result, ProgramStarted.class, "app"))
                 .isEqualTo(
                         reason == null
                                 ? List.of(0.0)

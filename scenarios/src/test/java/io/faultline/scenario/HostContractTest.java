@@ -21,7 +21,7 @@ class HostContractTest {
     @BeforeAll
     static void requireLinux() {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
     }
 
     private static Run run(String program) {

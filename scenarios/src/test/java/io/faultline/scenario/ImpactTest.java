@@ -24,7 +24,7 @@ import java.util.Optional;
 class ImpactTest {
 
     /// Nothing detects or repairs anything. Each shard gets one operation a second.
-    private static final String INERT =
+    private static final String NO_RECOVERY_SCENARIO =
             """
             topology: { partitions: 4 }
             workload: { rate: 1/s, service: 1ms, arrivals: regular }
@@ -76,7 +76,7 @@ class ImpactTest {
         return Duration.ofMillis(millis);
     }
 
-    private static List<Finding> found(Result result, String label) {
+    private static List<Finding> verifiedFindings(Result result, String label) {
         var found = result.findings().stream().filter(it -> it.is(label)).toList();
         assertThat(found).allMatch(it -> it.certificate().verify(result.reading()));
         return found;
@@ -84,7 +84,10 @@ class ImpactTest {
 
     @Test
     void anOutageThatEndsWithItsFaultIsNotReportedAsARecoveryTime() {
-        var impact = impact(INERT + "faults: [{ at: 10500ms, for: 20s, crash: { nodes: [n1] } }]");
+        var impact =
+                impact(
+                        NO_RECOVERY_SCENARIO
+                                + "faults: [{ at: 10500ms, for: 20s, crash: { nodes: [n1] } }]");
         assertThat(ImpactWording.table(impact).lines(9, ""))
                 .containsExactly(
                         "  fault             detected  service back     shards  down for  failed",
@@ -131,7 +134,7 @@ class ImpactTest {
     void anOutageIsAttributedToTheFirstOfOverlappingFaultsUntilThatFaultEnds() {
         var impact =
                 impact(
-                        INERT
+                        NO_RECOVERY_SCENARIO
                                 + """
                                 faults:
                                   - { at: 10500ms, for: 20s, crash: { nodes: [n1] } }
@@ -156,7 +159,7 @@ class ImpactTest {
     void aFlappingFaultIsNotChargedWithTheOutageOfAnOverlappingCrash() {
         var impact =
                 impact(
-                        INERT
+                        NO_RECOVERY_SCENARIO
                                 + """
                                 faults:
                                   - { during: 0s..100s, flapping: { nodes: [n1], down: 2s, up: 8s, by: pause } }
@@ -171,7 +174,7 @@ class ImpactTest {
     void aRepeatedFaultHasOneRow() {
         var impact =
                 impact(
-                        INERT
+                        NO_RECOVERY_SCENARIO
                                 + "faults: [{ every: 20s, times: 3, for: 2s, pause: { nodes: [n2] }"
                                 + " }]");
         assertThat(impact.faults())
@@ -268,9 +271,11 @@ class ImpactTest {
 
     @Test
     void anOutageIsAFindingOnlyBeyondTheSlo() {
-        var crash = INERT + "faults: [{ at: 10500ms, for: 20s, crash: { nodes: [n1] } }]\n";
+        var crash =
+                NO_RECOVERY_SCENARIO
+                        + "faults: [{ at: 10500ms, for: 20s, crash: { nodes: [n1] } }]\n";
         var result = run(crash + "expect: { never: [anything], slo: 19s }").result();
-        assertThat(found(result, "outage"))
+        assertThat(verifiedFindings(result, "outage"))
                 .extracting(Finding::sentence)
                 .containsExactly(
                         "P1 was unavailable for 20.000s, and 20 requests failed; the SLO is"
@@ -296,18 +301,22 @@ class ImpactTest {
     @Test
     void aJobWhoseCheckpointsAllTimeOutMakesNoProgress() {
         var looping = run(CHECKPOINTS.formatted("20s"));
-        assertThat(found(looping.result(), "no-progress"))
+        assertThat(verifiedFindings(looping.result(), "no-progress"))
                 .extracting(Finding::sentence)
                 .containsExactly("P0 restarted from scratch 5 times and kept none of its work");
         assertThat(looping.summary().lines().findFirst().orElseThrow())
                 .contains("a job never makes progress");
-        assertThat(found(run(CHECKPOINTS.formatted("40s")).result(), "no-progress")).isEmpty();
+        assertThat(verifiedFindings(run(CHECKPOINTS.formatted("40s")).result(), "no-progress"))
+                .isEmpty();
     }
 
     @Test
     void aJobThatNoShardCanRunMakesNoProgress() {
-        assertThat(found(run(JOB.formatted("P0: [gpu]")).result(), "no-progress")).hasSize(1);
-        assertThat(found(run(JOB.formatted("P0: [gpu], P1: [gpu]")).result(), "no-progress"))
+        assertThat(verifiedFindings(run(JOB.formatted("P0: [gpu]")).result(), "no-progress"))
+                .hasSize(1);
+        assertThat(
+                        verifiedFindings(
+                                run(JOB.formatted("P0: [gpu], P1: [gpu]")).result(), "no-progress"))
                 .isEmpty();
     }
 }

@@ -85,7 +85,9 @@ class InitStepsTest {
         var run = run("{ arguments: [no such table, exit 3] }", "");
 
         assertThat(run.summary()).contains("exit code 3: no such table");
-        assertThat(lines(run)).hasSize(CrashLoop.EXITS).noneMatch(line -> line.contains("serving"));
+        assertThat(lines(run))
+                .hasSize(CrashLoop.EXITS_PER_LOOP)
+                .noneMatch(line -> line.contains("serving"));
     }
 
     @Test

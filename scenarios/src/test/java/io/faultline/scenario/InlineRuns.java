@@ -38,7 +38,7 @@ final class InlineRuns {
     }
 
     /// A statistic of a metric that the run has measured.
-    static double measured(Result result, String metric, Statistic statistic) {
+    static double metricStatistic(Result result, String metric, Statistic statistic) {
         return result.measurements().get(metric).value(statistic).orElseThrow();
     }
 }

@@ -14,7 +14,7 @@ public final class InstalledPrograms {
     private InstalledPrograms() {}
 
     /// Skips the test unless all these commands are on the `PATH`.
-    public static void assume(String... commands) {
+    public static void assumeInstalled(String... commands) {
         for (var command : commands) {
             if (Stream.of(System.getenv("PATH").split(File.pathSeparator))
                     .noneMatch(directory -> Files.isExecutable(Path.of(directory, command)))) {

@@ -43,10 +43,10 @@ final class ItemService {
     private record Response(int status, String body) {}
 
     /// The service misbehaves once it has more items.
-    private static final int PAGE = 10;
+    private static final int PAGE_SIZE = 10;
 
     private final Behaviour behaviour;
-    private final long started = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final List<String> ids = new ArrayList<>();
     private String value = "";
 
@@ -84,7 +84,7 @@ final class ItemService {
     }
 
     private boolean isFull() {
-        return ids.size() > PAGE;
+        return ids.size() > PAGE_SIZE;
     }
 
     private Response add(String id) {
@@ -94,7 +94,7 @@ final class ItemService {
                     case UNAVAILABLE_FOR_WRITES -> isFull() ? 503 : 201;
                     case REJECTS_WRITES -> isFull() ? 400 : 201;
                     case READ_ONLY_FOR_A_WHILE ->
-                            isFull() && System.nanoTime() - started < 8e9 ? 503 : 201;
+                            isFull() && System.nanoTime() - startNanos < 8e9 ? 503 : 201;
                     default -> 201;
                 };
         if (status < 400) {
@@ -107,7 +107,7 @@ final class ItemService {
         value = id;
         boolean isFirstAttempt = !ids.contains(id);
         ids.add(id);
-        if (isFirstAttempt && ids.size() % PAGE == 0) {
+        if (isFirstAttempt && ids.size() % PAGE_SIZE == 0) {
             LockSupport.parkNanos(Duration.ofSeconds(3).toNanos()); // virtual time
         }
         return new Response(204, "");
@@ -124,7 +124,7 @@ final class ItemService {
     }
 
     private String list() {
-        int page = Math.min(PAGE, ids.size());
+        int page = Math.min(PAGE_SIZE, ids.size());
         return switch (behaviour) {
             case JSON_LINES ->
                     ids.stream().map(id -> json(List.of(id))).collect(Collectors.joining("\n"));
@@ -134,7 +134,8 @@ final class ItemService {
             case PAGE_WITH_COUNT ->
                     json(ids.subList(0, page))
                             .replace(
-                                    "}", ",\"totalPages\":" + Math.ceilDiv(ids.size(), PAGE) + "}");
+                                    "}",
+                                    ",\"totalPages\":" + Math.ceilDiv(ids.size(), PAGE_SIZE) + "}");
             case ERROR_PAGE_AS_LIST -> isFull() ? "<html>Try later</html>" : json(ids);
             case ERROR_OBJECT_AS_LIST -> isFull() ? "{\"error\":\"try later\"}" : json(ids);
             case ERROR_ARRAY_AS_LIST -> isFull() ? "[\"try later\"]" : json(ids);

@@ -1,7 +1,7 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.LaunchedPrograms.jar;
 import static io.faultline.scenario.LaunchedPrograms.printed;
+import static io.faultline.scenario.LaunchedPrograms.writeJar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -105,21 +105,21 @@ class JavaAgentTest {
     @BeforeAll
     static void runAll() throws IOException {
         var main = "Main-Class: " + PREFIX + "Greeter";
-        jar(directory.resolve("app/app.jar"), List.of(main), Greeter.class);
-        jar(
+        writeJar(directory.resolve("app/app.jar"), List.of(main), Greeter.class);
+        writeJar(
                 directory.resolve("app/launching.jar"),
                 List.of(main, "Launcher-Agent-Class: " + PREFIX + "Renamer"),
                 Greeter.class,
                 Renamer.class);
-        jar(
+        writeJar(
                 directory.resolve("agents/renamer.jar"),
                 List.of("Premain-Class: " + PREFIX + "Renamer"),
                 Renamer.class);
-        jar(
+        writeJar(
                 directory.resolve("agents/inspector.jar"),
                 List.of("Premain-Class: " + PREFIX + "Inspector", "Can-Retransform-Classes: true"),
                 Inspector.class);
-        jar(directory.resolve("agents/boot.jar"), List.of(), Counter.class);
+        writeJar(directory.resolve("agents/boot.jar"), List.of(), Counter.class);
         run =
                 LaunchedPrograms.run(
                         directory,

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 final class JobService {
 
     /// The request from which on the service misbehaves.
-    private static final int TROUBLE = 8;
+    private static final int FIRST_FAULTY_REQUEST = 8;
 
     /// What becomes of the writes.
     enum Behaviour {
@@ -43,7 +43,7 @@ final class JobService {
         REFUSED
     }
 
-    private final List<String> stored = new CopyOnWriteArrayList<>();
+    private final List<String> storedIds = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Behaviour behaviour;
     private int requests;
@@ -77,29 +77,29 @@ final class JobService {
     }
 
     private String list() {
-        return IntStream.range(0, stored.size())
+        return IntStream.range(0, storedIds.size())
                 .filter(i -> behaviour != Behaviour.SAMPLED || i % 2 == 0)
-                .mapToObj(stored::get)
+                .mapToObj(storedIds::get)
                 .collect(Collectors.joining("\n"));
     }
 
     private boolean accept(String id) {
         requests++;
-        boolean isHit = requests == TROUBLE;
+        boolean isHit = requests == FIRST_FAULTY_REQUEST;
         long millis =
                 switch (behaviour) {
                     case LATE -> isHit ? 60_000 : 100;
                     case RARELY_LATE -> isHit ? 60_000 : 0;
                     case LOST -> isHit ? -1 : 100;
-                    case STUCK -> requests >= TROUBLE ? -1 : 100;
+                    case STUCK -> requests >= FIRST_FAULTY_REQUEST ? -1 : 100;
                     case BACKLOG -> 100 + 10_000L * (requests - 1);
                     case SAMPLED -> 0;
                     case REFUSED -> isHit ? -1 : 0;
                 };
         if (millis == 0) {
-            stored.add(id);
+            storedIds.add(id);
         } else if (millis > 0) {
-            timer.schedule(() -> stored.add(id), millis, TimeUnit.MILLISECONDS);
+            timer.schedule(() -> storedIds.add(id), millis, TimeUnit.MILLISECONDS);
             System.out.println("queued " + id);
         }
         return behaviour != Behaviour.REFUSED || !isHit;

@@ -24,7 +24,7 @@ import java.util.List;
 /// JVM options reach the program that has them, and no other.
 class JvmOptionsRunTest {
 
-    private static final String OPENS = "--add-opens=java.base/java.nio=ALL-UNNAMED";
+    private static final String ADD_OPENS_OPTION = "--add-opens=java.base/java.nio=ALL-UNNAMED";
 
     @TempDir Path directory;
 
@@ -72,11 +72,11 @@ class JvmOptionsRunTest {
                           tool: { main: %1$s, environment: { JAVA_TOOL_OPTIONS: %2$s -Dflag=tool } }
                           scoped: { main: %1$s, jvmOptions: [-ea, "-da:io.faultline..."] }
                         """
-                                .formatted(Probe.class.getName(), OPENS));
+                                .formatted(Probe.class.getName(), ADD_OPENS_OPTION));
         assertThat(printed(run, "own"))
                 .containsExactly(
                         "open=true flag=own assertions=true",
-                        "[-Dflag=shared, " + OPENS + ", -Dflag=own, -ea, -Xmx1g]");
+                        "[-Dflag=shared, " + ADD_OPENS_OPTION + ", -Dflag=own, -ea, -Xmx1g]");
         assertThat(printed(run, "plain")).contains("open=false flag=shared assertions=false");
         assertThat(printed(run, "nested")).contains("open=true flag=set assertions=true");
         assertThat(printed(run, "tool")).contains("open=true flag=shared assertions=false");
@@ -88,8 +88,8 @@ class JvmOptionsRunTest {
     void theManifestAppliesOnlyIfItNamesTheMainClass() throws IOException {
         var opens = "Add-Opens: java.base/no.such java.base/java.nio";
         var main = "Main-Class: " + Probe.class.getName();
-        LaunchedPrograms.jar(directory.resolve("app.jar"), List.of(main, opens), Probe.class);
-        LaunchedPrograms.jar(directory.resolve("library.jar"), List.of(opens), Probe.class);
+        LaunchedPrograms.writeJar(directory.resolve("app.jar"), List.of(main, opens), Probe.class);
+        LaunchedPrograms.writeJar(directory.resolve("library.jar"), List.of(opens), Probe.class);
         var run =
                 LaunchedPrograms.run(
                         directory,

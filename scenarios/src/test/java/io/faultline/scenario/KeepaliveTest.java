@@ -49,7 +49,7 @@ class KeepaliveTest {
     @BeforeAll
     static void needsPython() {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
     }
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ class LanguagesTest {
     @BeforeAll
     static void buildTheGoExample() throws IOException {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("node", "python3", "go");
+        InstalledPrograms.assumeInstalled("node", "python3", "go");
         execute(EXAMPLES.resolve("go"), "go", "build", "members.go");
     }
 

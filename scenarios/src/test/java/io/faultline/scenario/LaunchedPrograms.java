@@ -53,7 +53,8 @@ final class LaunchedPrograms {
     /// Writes a jar.
     ///
     /// @param attributes of its manifest, each as `Name: value`
-    static void jar(Path file, List<String> attributes, Class<?>... classes) throws IOException {
+    static void writeJar(Path file, List<String> attributes, Class<?>... classes)
+            throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         for (var attribute : attributes) {

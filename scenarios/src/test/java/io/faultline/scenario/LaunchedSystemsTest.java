@@ -21,7 +21,7 @@ class LaunchedSystemsTest {
 
     private static final Path EXAMPLES = Path.of("../docs/examples/applications");
 
-    private static void holdsAndReproduces(Path file) {
+    private static void assertHoldsAndReproduces(Path file) {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(file);
         var first = Run.of(scenario, "", "").mustHold();
         var second = Run.of(scenario, new Run.Options("", "").inFreshJvm());
@@ -31,13 +31,13 @@ class LaunchedSystemsTest {
     @Test
     @Tag("quick")
     void aeronHoldsAndReproduces() {
-        holdsAndReproduces(EXAMPLES.resolve("aeron/aeron.yaml"));
+        assertHoldsAndReproduces(EXAMPLES.resolve("aeron/aeron.yaml"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"hdfs", "ignite", "opentelemetry"})
     void aSystemFromLibrariesHoldsAndReproduces(String name) {
-        holdsAndReproduces(EXAMPLES.resolve(name).resolve(name + ".yaml"));
+        assertHoldsAndReproduces(EXAMPLES.resolve(name).resolve(name + ".yaml"));
     }
 
     @Test
@@ -56,6 +56,6 @@ class LaunchedSystemsTest {
         var maven = build.directory(copy.toFile()).redirectErrorStream(true).start();
         var output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(maven.waitFor()).as(output).isZero();
-        holdsAndReproduces(copy.resolve("quarkus.yaml"));
+        assertHoldsAndReproduces(copy.resolve("quarkus.yaml"));
     }
 }

@@ -25,7 +25,7 @@ import javax.tools.ToolProvider;
 /// first line names the cause and the remedy. A program that does without it is judged as usual.
 class LimitationsTest {
 
-    private static final String WORKS = "{ observed: [{ printed: { line: works } }] }";
+    private static final String EXPECT_WORKS_LINE = "{ observed: [{ printed: { line: works } }] }";
 
     @TempDir private Path directory;
 
@@ -124,14 +124,14 @@ class LimitationsTest {
     void aProgramThatNeedsARefusedLibraryIsNotBlamed(String feature, String reaction)
             throws IOException {
         assertLimited(
-                run(feature, reaction, "", WORKS),
+                run(feature, reaction, "", EXPECT_WORKS_LINE),
                 "app needs the JNI library prefs, which is not allowed by default; set"
                         + " nativeLibraries: [prefs]");
     }
 
     @Test
     void theRemedyForAnUnlistedLibraryWorks() throws IOException {
-        run("prefs", "throws", "nativeLibraries: [prefs]", WORKS).mustHold();
+        run("prefs", "throws", "nativeLibraries: [prefs]", EXPECT_WORKS_LINE).mustHold();
     }
 
     @ParameterizedTest
@@ -145,13 +145,13 @@ class LimitationsTest {
         "unix, opens a Unix domain socket"
     })
     void eachKindOfRefusalIsNamedInTheFirstLine(String feature, String cause) throws IOException {
-        assertLimited(run(feature, "throws", "", WORKS), cause);
+        assertLimited(run(feature, "throws", "", EXPECT_WORKS_LINE), cause);
     }
 
     @Test
     void aCallThatEndsTheRunLeavesItInconclusive() throws IOException {
         assertLimited(
-                run("net", "throws", "nativeLibraries: [net]", WORKS),
+                run("net", "throws", "nativeLibraries: [net]", EXPECT_WORKS_LINE),
                 "runs native code that calls");
     }
 
@@ -180,12 +180,13 @@ class LimitationsTest {
     @ParameterizedTest
     @ValueSource(strings = {"prefs", "wrapper"})
     void aProgramThatFallsBackHolds(String feature) throws IOException {
-        assertThat(run(feature, "falls-back", "", WORKS).mustHold().limitation()).isEmpty();
+        assertThat(run(feature, "falls-back", "", EXPECT_WORKS_LINE).mustHold().limitation())
+                .isEmpty();
     }
 
     @Test
     void aProgramThatOnlyProbesForALibraryIsBlamedForItsDefects() throws IOException {
-        var run = run("prefs", "ignores", "", WORKS);
+        var run = run("prefs", "ignores", "", EXPECT_WORKS_LINE);
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
     }
 }

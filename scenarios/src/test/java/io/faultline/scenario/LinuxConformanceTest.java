@@ -29,8 +29,8 @@ class LinuxConformanceTest {
     private static final Path DIRECTORY =
             Path.of("src/test/resources/linux/suites").toAbsolutePath();
     private static final Path REPORTS = Path.of("target/conformance");
-    private static final String GO = "go:";
-    private static final String RESULT = "--- ";
+    private static final String GO_SUITE_PREFIX = "go:";
+    private static final String RESULT_PREFIX = "--- ";
 
     /// A suite from `suites.txt`.
     ///
@@ -51,7 +51,7 @@ class LinuxConformanceTest {
     void atLeast99PercentOfTheTestsAgreeAndNoDifferenceIsSilent(@TempDir Path scratch)
             throws IOException {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3", "go");
+        InstalledPrograms.assumeInstalled("python3", "go");
         RealLinux.assumeIsolation();
         Files.createDirectories(REPORTS);
         var comparisons =
@@ -76,12 +76,12 @@ class LinuxConformanceTest {
         try {
             var directory = Files.createDirectory(scratch.resolve(suite.name.replace(':', '-')));
             var command =
-                    suite.name.startsWith(GO)
+                    suite.name.startsWith(GO_SUITE_PREFIX)
                             ? prepareGo(suite, directory)
                             : preparePython(suite, directory);
             var real =
                     CompletableFuture.supplyAsync(
-                            () -> RealLinux.run(directory, RealLinux.isolated(command)),
+                            () -> RealLinux.run(directory, RealLinux.inNetworkNamespace(command)),
                             task -> Thread.ofPlatform().start(task));
             var run =
                     Run.of(
@@ -107,7 +107,7 @@ class LinuxConformanceTest {
 
     /// The tests of a package read the files in its source directory.
     private static List<String> prepareGo(Suite suite, Path directory) throws IOException {
-        var name = suite.name.substring(GO.length());
+        var name = suite.name.substring(GO_SUITE_PREFIX.length());
         RealLinux.execute(
                 "sh",
                 "-c",
@@ -132,7 +132,7 @@ class LinuxConformanceTest {
         var results = new TreeMap<String, List<String>>();
         var current = new ArrayList<String>();
         for (var line : lines) {
-            if (line.startsWith(RESULT)) {
+            if (line.startsWith(RESULT_PREFIX)) {
                 var words = line.split(":? ");
                 current = new ArrayList<>(List.of(words[1]));
                 results.put(words[2], current);
@@ -164,7 +164,7 @@ class LinuxConformanceTest {
                                         test.getKey(),
                                         String.join("\n", test.getValue()),
                                         String.join("\n", own)));
-                if (!isNamed(causes.getOrDefault(test.getKey(), ""), run)) {
+                if (!isFeatureReported(causes.getOrDefault(test.getKey(), ""), run)) {
                     problems.add(test.getKey());
                 }
             }
@@ -181,7 +181,7 @@ class LinuxConformanceTest {
 
     /// Whether the summary names a feature that was refused, or the reference page has a note on
     /// it.
-    private static boolean isNamed(String feature, Run run) {
+    private static boolean isFeatureReported(String feature, Run run) {
         return SupportTables.all().values().stream()
                 .flatMap(List::stream)
                 .filter(it -> it.name().equals(feature))

@@ -54,7 +54,7 @@ class LinuxConstantsTest {
     @Test
     void everyConstantThatTheHeadersDefineHasTheirValue(@TempDir Path directory)
             throws IOException {
-        InstalledPrograms.assume("gcc");
+        InstalledPrograms.assumeInstalled("gcc");
         var source = new StringBuilder("#define _GNU_SOURCE\n");
         HEADERS.forEach(header -> source.append("#include <").append(header).append(">\n"));
         SupportTables.all().values().stream()

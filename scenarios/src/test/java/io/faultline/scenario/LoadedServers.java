@@ -43,11 +43,11 @@ final class LoadedServers {
     }
 
     static double millis(Result result, String metric, Statistic statistic) {
-        return InlineRuns.measured(result, metric, statistic) / 1e6;
+        return InlineRuns.metricStatistic(result, metric, statistic) / 1e6;
     }
 
     /// The seconds at which an observation occurred.
-    static List<Double> times(Result result, Class<?> kind, String actor) {
+    static List<Double> observationSeconds(Result result, Class<?> kind, String actor) {
         return StreamSupport.stream(result.trace().only(kind).spliterator(), false)
                 .filter(it -> it.actor().equals(actor))
                 .map(it -> Math.round(it.time().nanos() / 1e8) / 10.0)

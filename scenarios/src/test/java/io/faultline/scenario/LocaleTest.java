@@ -36,10 +36,10 @@ class LocaleTest {
         var usual = Locale.getDefault();
         try {
             Locale.setDefault(Locale.ROOT);
-            var expected = written(name, "root");
+            var expected = outputsInLocale(name, "root");
             for (var tag : LOCALES) {
                 Locale.setDefault(Locale.forLanguageTag(tag));
-                var files = written(name, tag);
+                var files = outputsInLocale(name, tag);
                 assertThat(files.keySet()).isEqualTo(expected.keySet());
                 expected.forEach((file, content) ->
                         assertThat(files.get(file)).as("%s in %s", file, tag).isEqualTo(content));
@@ -66,7 +66,7 @@ class LocaleTest {
         }
     }
 
-    private SortedMap<String, String> written(String name, String tag) throws IOException {
+    private SortedMap<String, String> outputsInLocale(String name, String tag) throws IOException {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY).parse(Catalogue.load().find(name), Map.of());
         var run = Run.of(scenario, "replay", "test");

@@ -30,14 +30,14 @@ class MachineCodeTest {
             Path.of("src/test/resources/linux/machine.c").toAbsolutePath();
 
     private static final String HEADER =
-            "-DPROCESSOR=\"machine-" + Abi.ARCHITECTURE.names().machine() + ".h\"";
+            "-DPROCESSOR=\"machine-" + Abi.ARCHITECTURE.names().unameMachine() + ".h\"";
 
     @TempDir static Path directory;
 
     @BeforeAll
     static void compile() throws IOException {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("gcc");
+        InstalledPrograms.assumeInstalled("gcc");
         RealLinux.execute(
                 "gcc", HEADER, "-O0", "-pthread", "-o", directory + "/machine", SOURCE.toString());
         var program = Files.readAllBytes(directory.resolve("machine"));

@@ -33,15 +33,15 @@ class MeasuredClustersTest {
     private static final int RUNS = 100;
 
     /// What the page says of the median and of the 90th percentile.
-    private static final double MEDIAN = 0.10;
+    private static final double MEDIAN_TOLERANCE = 0.10;
 
-    private static final double TAIL = 0.15;
+    private static final double P90_TOLERANCE = 0.15;
 
     /// Measurements, and the scenario of the same.
     ///
-    /// @param rows a text that the lines have which count
-    /// @param what happened, and what ended the time
-    record Trial(String scenario, String file, String rows, String what) {
+    /// @param rowFilter a text that the lines have which count
+    /// @param description happened, and what ended the time
+    record Trial(String scenario, String file, String rowFilter, String description) {
         @Override
         public String toString() {
             return scenario;
@@ -153,7 +153,7 @@ class MeasuredClustersTest {
                     trial,
                     new GoodnessOfFit(
                             measured(trial),
-                            new LatencyPredictor(engine, metric).times(scenario, RUNS)));
+                            new LatencyPredictor(engine, metric).latencyNanos(scenario, RUNS)));
         }
     }
 
@@ -168,7 +168,7 @@ class MeasuredClustersTest {
                 .times(
                         Place.whole("test"),
                         trial.file() + ".csv",
-                        Optional.of(trial.rows()),
+                        Optional.of(trial.rowFilter()),
                         Map.of())
                 .orElseThrow(() -> new AssertionError(problems.sorted()));
     }
@@ -177,9 +177,9 @@ class MeasuredClustersTest {
     @FieldSource("TRIALS")
     void aPresetPredictsTheMeasuredLatencyDistribution(Trial trial) {
         var fit = FITS.get(trial);
-        assertThat(Math.abs(fit.difference(50))).isLessThan(MEDIAN);
-        assertThat(Math.abs(fit.difference(90))).isLessThan(TAIL);
-        assertThat(fit.chance()).isGreaterThan(GoodnessOfFit.LEVEL);
+        assertThat(Math.abs(fit.relativeError(50))).isLessThan(MEDIAN_TOLERANCE);
+        assertThat(Math.abs(fit.relativeError(90))).isLessThan(P90_TOLERANCE);
+        assertThat(fit.pValue()).isGreaterThan(GoodnessOfFit.SIGNIFICANCE_LEVEL);
     }
 
     /// A time-out that is one fifth longer is told from the measured one, or the test would say
@@ -196,8 +196,8 @@ class MeasuredClustersTest {
                 new LatencyPredictor(
                                 new LocalEngine(1),
                                 scenario.thresholds().keySet().iterator().next())
-                        .times(scenario, RUNS);
-        assertThat(new GoodnessOfFit(measured(trial), other).isChance()).isFalse();
+                        .latencyNanos(scenario, RUNS);
+        assertThat(new GoodnessOfFit(measured(trial), other).isInsignificant()).isFalse();
     }
 
     @Test
@@ -211,15 +211,15 @@ class MeasuredClustersTest {
             table.append(
                     "| [%s](%s.yaml) | %s | %s / %s | %s / %s | [%s / %s](%s.svg) |\n"
                             .formatted(
-                                    trial.what(),
+                                    trial.description(),
                                     trial.scenario(),
                                     fit.measured().length,
-                                    time(50, fit.measured()),
-                                    time(90, fit.measured()),
-                                    time(50, fit.predicted()),
-                                    time(90, fit.predicted()),
-                                    percent(fit.difference(50)),
-                                    percent(fit.difference(90)),
+                                    formatPercentile(50, fit.measured()),
+                                    formatPercentile(90, fit.measured()),
+                                    formatPercentile(50, fit.predicted()),
+                                    formatPercentile(90, fit.predicted()),
+                                    percent(fit.relativeError(50)),
+                                    percent(fit.relativeError(90)),
                                     trial.scenario()));
         });
         int from = text.indexOf("| | Times |");
@@ -228,19 +228,19 @@ class MeasuredClustersTest {
         if (Golden.isWriting()) {
             Golden.write(page, expected);
             FITS.forEach((trial, fit) ->
-                    Golden.write(FOLDER.resolve(trial.scenario() + ".svg"), picture(trial, fit)));
+                    Golden.write(FOLDER.resolve(trial.scenario() + ".svg"), cdfChart(trial, fit)));
         }
         assertThat(Golden.read(page)).isEqualTo(expected);
         FITS.forEach((trial, fit) ->
                 assertThat(Golden.read(FOLDER.resolve(trial.scenario() + ".svg")))
-                        .isEqualTo(picture(trial, fit)));
+                        .isEqualTo(cdfChart(trial, fit)));
     }
 
-    private static String picture(Trial trial, GoodnessOfFit fit) {
-        return new CdfChart(trial.what(), fit.measured(), fit.predicted()).alone();
+    private static String cdfChart(Trial trial, GoodnessOfFit fit) {
+        return new CdfChart(trial.description(), fit.measured(), fit.predicted()).standaloneSvg();
     }
 
-    private static String time(double percent, double... times) {
+    private static String formatPercentile(double percent, double... times) {
         return Quantity.time(Math.round(GoodnessOfFit.percentile(percent, times)));
     }
 

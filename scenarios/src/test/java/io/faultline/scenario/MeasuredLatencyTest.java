@@ -57,7 +57,7 @@ class MeasuredLatencyTest {
         return scenario("{ latency: \"" + text + "\" }").topology().network().latency();
     }
 
-    private String refusal(String network) throws IOException {
+    private String errorMessage(String network) throws IOException {
         try {
             scenario(network);
         } catch (ScenarioException e) {
@@ -123,7 +123,7 @@ class MeasuredLatencyTest {
     void theColumnAndItsUnitAreNotGuessed(String csv, String arguments, String message)
             throws IOException {
         write("rtt.csv", csv.replace("\\n", "\n"));
-        assertThat(refusal("{ latency: \"empirical(rtt.csv," + arguments + ")\" }"))
+        assertThat(errorMessage("{ latency: \"empirical(rtt.csv," + arguments + ")\" }"))
                 .startsWith("rtt.csv: " + message);
     }
 
@@ -139,8 +139,8 @@ class MeasuredLatencyTest {
         var message =
                 "rtt.csv is not text; it is a workbook or another ZIP archive; save the sheet as"
                         + " CSV";
-        assertThat(refusal("{ latency: empirical(rtt.csv) }")).isEqualTo(message);
-        assertThat(refusal("{ roundTrips: rtt.csv }")).isEqualTo(message);
+        assertThat(errorMessage("{ latency: empirical(rtt.csv) }")).isEqualTo(message);
+        assertThat(errorMessage("{ roundTrips: rtt.csv }")).isEqualTo(message);
     }
 
     @Test
@@ -194,19 +194,19 @@ class MeasuredLatencyTest {
 
     @Test
     void anHdrHistogramLogIsReadWithAnExplicitUnitAndTag() throws IOException {
-        log("plain.hlog", "");
+        writeHistogramLog("plain.hlog", "");
         var latency = latency("empirical(plain.hlog,us)");
         assertThat(latency.min()).isEqualTo(1e6);
         assertThat(latency.max() / 5e6).isBetween(0.999, 1.001);
         assertThat(latency.quantile(0.74)).isEqualTo(1e6);
         assertThat(latency.quantile(0.76)).isEqualTo(latency.max());
-        assertThat(refusal("{ latency: empirical(plain.hlog) }"))
+        assertThat(errorMessage("{ latency: empirical(plain.hlog) }"))
                 .isEqualTo(
                         "plain.hlog: an HdrHistogram log does not record its unit; specify it, as"
                                 + " in empirical(rtt.hlog,us)");
-        log("tagged.hlog", "reads");
+        writeHistogramLog("tagged.hlog", "reads");
         assertThat(latency("empirical(tagged.hlog,us,tag=reads)")).isEqualTo(latency);
-        assertThat(refusal("{ latency: \"empirical(tagged.hlog,us)\" }"))
+        assertThat(errorMessage("{ latency: \"empirical(tagged.hlog,us)\" }"))
                 .contains("has no values without a tag; its tags are reads");
     }
 
@@ -215,7 +215,7 @@ class MeasuredLatencyTest {
     @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
     void anHdrHistogramLogIsReadFullyWithAnyEncodingOrLineEnding(String encoding)
             throws IOException {
-        log("plain.hlog", "");
+        writeHistogramLog("plain.hlog", "");
         var text = Files.readString(folder.resolve("plain.hlog"));
         var expected = latency("empirical(plain.hlog,us)");
         var lines = text.lines().toList();
@@ -237,7 +237,7 @@ class MeasuredLatencyTest {
 
     @Test
     void aTruncatedHdrHistogramLogKeepsAllCompleteIntervals() throws IOException {
-        log("plain.hlog", "");
+        writeHistogramLog("plain.hlog", "");
         var lines = Files.readAllLines(folder.resolve("plain.hlog"));
         write("first.hlog", lines.get(2));
         var first = latency("empirical(first.hlog,us)");
@@ -248,13 +248,13 @@ class MeasuredLatencyTest {
         }
         assertThat(remarks).hasSize(second.length() - 1);
         write("cut.hlog", second.substring(0, 50));
-        assertThat(refusal("{ latency: \"empirical(cut.hlog,us)\" }"))
+        assertThat(errorMessage("{ latency: \"empirical(cut.hlog,us)\" }"))
                 .isEqualTo(
                         "cut.hlog: has no complete HdrHistogram interval; the first invalid line is"
                                 + " 1");
     }
 
-    private void log(String name, String tag) throws FileNotFoundException {
+    private void writeHistogramLog(String name, String tag) throws FileNotFoundException {
         var writer = new HistogramLogWriter(folder.resolve(name).toFile());
         writer.outputLogFormatVersion();
         writer.outputLegend();
@@ -273,26 +273,28 @@ class MeasuredLatencyTest {
     @Test
     void anInvalidLatencyFileIsRejectedWithASingleError() throws IOException {
         write("rtt.csv", "latency\n" + "12\n".repeat(5));
-        assertThat(refusal("{ latency: empirical(rtt.csv) }"))
+        assertThat(errorMessage("{ latency: empirical(rtt.csv) }"))
                 .isEqualTo(
                         "rtt.csv: line 2: '12' has no unit; name the column latency_ms, or write"
                                 + " empirical(FILE,ms) (and likewise for 4 more values)");
-        assertThat(refusal("{ latency: empirical(no.csv) }")).isEqualTo("no such file: no.csv");
-        assertThat(refusal("{ latency: \"empirical(rtt.csv,weeks)\" }"))
+        assertThat(errorMessage("{ latency: empirical(no.csv) }"))
+                .isEqualTo("no such file: no.csv");
+        assertThat(errorMessage("{ latency: \"empirical(rtt.csv,weeks)\" }"))
                 .isEqualTo("rtt.csv: unknown unit 'weeks'; known: ns, us, ms, s, min");
         write("two.csv", "a,b\n1,2\n");
-        assertThat(refusal("{ latency: \"empirical(two.csv,ms)\" }"))
+        assertThat(errorMessage("{ latency: \"empirical(two.csv,ms)\" }"))
                 .isEqualTo("two.csv: has 2 columns; choose one, as in empirical(FILE,ms,column=b)");
         for (var broken : List.of("#DIV/0!", "inf", "about 12")) {
             write("broken.csv", "latency_ms\n" + broken + "\n12\n");
-            assertThat(refusal("{ latency: empirical(broken.csv) }"))
+            assertThat(errorMessage("{ latency: empirical(broken.csv) }"))
                     .startsWith("broken.csv: line 2: cannot parse the time '" + broken + "'");
         }
         write("ragged.csv", "latency_ms,b\n1,2\n7\n1,3,4\n");
-        assertThat(refusal("{ latency: empirical(ragged.csv) }"))
+        assertThat(errorMessage("{ latency: empirical(ragged.csv) }"))
                 .startsWith("ragged.csv: has rows with different numbers of values");
         write("none.csv", "latency_ms\n");
-        assertThat(refusal("{ latency: empirical(none.csv) }")).contains("has no row with a time");
+        assertThat(errorMessage("{ latency: empirical(none.csv) }"))
+                .contains("has no row with a time");
     }
 
     @ParameterizedTest
@@ -324,7 +326,7 @@ class MeasuredLatencyTest {
     @Test
     void numbersOfAMatrixNeedAUnit() throws IOException {
         write("regions.csv", ",Washington DC,\"Dallas, TX\"\nWashington DC,0,31\n");
-        assertThat(refusal("{ roundTrips: regions.csv }"))
+        assertThat(errorMessage("{ roundTrips: regions.csv }"))
                 .startsWith("regions.csv: '0' has no unit; put the unit in the first cell");
         assertThat(
                         scenario("{ roundTrips: { file: regions.csv, unit: ms } }")
@@ -333,17 +335,17 @@ class MeasuredLatencyTest {
                                 .roundTrips())
                 .hasToString("{Washington DC={Dallas, TX=PT0.031S}}");
         write("regions.csv", "ms,Washington DC,\"Dallas, TX\"\n1,0,31\n");
-        assertThat(refusal("{ roundTrips: regions.csv }"))
+        assertThat(errorMessage("{ roundTrips: regions.csv }"))
                 .startsWith("regions.csv: no row begins with a region name");
         write("regions.csv", "ms,Tokyo\nTokyo,0\n");
-        assertThat(refusal("{ roundTrips: regions.csv }"))
+        assertThat(errorMessage("{ roundTrips: regions.csv }"))
                 .startsWith("regions.csv has no header row of region names; this scenario's");
     }
 
     @Test
     void aListOfRegionPairsIsRejectedAsALatencyMatrix() throws IOException {
         write("pairs.csv", "from,to,ms\nWashington DC,\"Dallas, TX\",31\nWashington DC,=1+1,40\n");
-        assertThat(refusal("{ roundTrips: { file: pairs.csv, unit: ms } }"))
+        assertThat(errorMessage("{ roundTrips: { file: pairs.csv, unit: ms } }"))
                 .startsWith("pairs.csv: line 3 names two regions, 'Washington DC' and '=1+1'");
     }
 
@@ -368,7 +370,7 @@ class MeasuredLatencyTest {
         assertThat(remarks)
                 .anyMatch(
                         it -> it.endsWith("1 pair with a round trip of 0 counts as not measured"));
-        assertThat(refusal("{ roundTrips: { file: regions.csv, unit: us } }"))
+        assertThat(errorMessage("{ roundTrips: { file: regions.csv, unit: us } }"))
                 .startsWith("regions.csv: the first cell says ms, but the scenario says us");
     }
 

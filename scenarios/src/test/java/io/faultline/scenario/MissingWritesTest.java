@@ -114,7 +114,7 @@ class MissingWritesTest {
         var scenario = scenario(Behaviour.SAMPLED, "", "", "");
 
         var run =
-                BaselineFailure.compared(
+                BaselineFailure.withBaselineNote(
                         scenario, Run.of(scenario, "", ""), calm -> Run.of(calm, "", ""));
 
         assertThat(run.summary())

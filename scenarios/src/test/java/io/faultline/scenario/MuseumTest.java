@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 class MuseumTest {
 
     private static final Path PAGES = Path.of("../docs/incidents");
-    private static final boolean ALL = Boolean.getBoolean("validation");
+    private static final boolean RUNS_ALL = Boolean.getBoolean("validation");
     private static final int SEEDS = 10;
-    private static final Set<String> FIRST =
+    private static final Set<String> DEFAULT_INCIDENTS =
             Set.of("cloudflare-etcd", "dynamodb-2015", "github-2018");
 
     private static final String DEFECTS =
@@ -52,13 +52,14 @@ class MuseumTest {
     }
 
     static Stream<IncidentReproduction> tried() {
-        return exhibits().stream().filter(exhibit -> ALL || FIRST.contains(exhibit.name()));
+        return exhibits().stream()
+                .filter(exhibit -> RUNS_ALL || DEFAULT_INCIDENTS.contains(exhibit.name()));
     }
 
     @ParameterizedTest
     @MethodSource("tried")
     void anIncidentReproducesAsDescribedAndItsFixedVersionPasses(IncidentReproduction exhibit) {
-        assertThat(exhibit.flaws(SEEDS)).isEmpty();
+        assertThat(exhibit.findDeviations(SEEDS)).isEmpty();
     }
 
     /// What there is to tune takes longer, and is tried with `validation`.
@@ -67,7 +68,7 @@ class MuseumTest {
                 .filter(exhibit ->
                         exhibit.incident()
                                 .advice()
-                                .filter(advice -> ALL || advice.command().equals("lint"))
+                                .filter(advice -> RUNS_ALL || advice.command().equals("lint"))
                                 .isPresent());
     }
 
@@ -78,7 +79,10 @@ class MuseumTest {
             IncidentReproduction exhibit, @TempDir Path folder) {
         var advice = exhibit.incident().advice().orElseThrow();
         var words =
-                new ArrayList<>(List.of(TranscriptTest.words(advice.about(exhibit.scenario()))));
+                new ArrayList<>(
+                        List.of(
+                                TranscriptTest.words(
+                                        advice.commandFor(exhibit.failingScenarioName()))));
         if (!advice.command().equals("lint")) {
             words.addAll(List.of("--progress=none", "--out", folder.resolve("tune").toString()));
         }
@@ -101,7 +105,7 @@ class MuseumTest {
     void verificationReportsEachMismatchWithTheIncidentDescription() {
         var told = Museum.open().find("etcd-same-timeout");
         var other = Museum.open().find("mongodb-memory-server").incident();
-        assertThat(new IncidentReproduction(told.name(), other).flaws(1))
+        assertThat(new IncidentReproduction(told.name(), other).findDeviations(1))
                 .containsExactly(
                         "museum/etcd-same-timeout-fixed must differ from museum/etcd-same-timeout"
                                 + " by exactly the settings of the fix",
@@ -113,7 +117,8 @@ class MuseumTest {
     @ParameterizedTest
     @MethodSource("exhibits")
     void thePageOfAnIncidentMatchesTheResultsOfItsRuns(IncidentReproduction exhibit) {
-        golden(PAGES.resolve(exhibit.name() + ".md"), new IncidentPage(exhibit).text());
+        assertMatchesGolden(
+                PAGES.resolve(exhibit.name() + ".md"), new IncidentPage(exhibit).text());
     }
 
     @Test
@@ -145,7 +150,7 @@ class MuseumTest {
                                                 defect.release(),
                                                 defect.verdict(),
                                                 defect.seed())));
-        golden(
+        assertMatchesGolden(
                 file,
                 Golden.read(file).replaceFirst("(?s)\n+\\| Incident .*", "\n")
                         + "\n"
@@ -155,10 +160,11 @@ class MuseumTest {
                         + DEFECTS
                         + defects);
         assertThat(Catalogue.load().names())
-                .filteredOn(name -> name.startsWith(Museum.PACK))
+                .filteredOn(name -> name.startsWith(Museum.CATALOGUE_PREFIX))
                 .containsExactlyInAnyOrderElementsOf(
                         exhibits().stream()
-                                .flatMap(it -> Stream.of(it.scenario(), it.twin()))
+                                .flatMap(it ->
+                                        Stream.of(it.failingScenarioName(), it.fixedScenarioName()))
                                 .toList());
     }
 
@@ -170,10 +176,11 @@ class MuseumTest {
     @ParameterizedTest
     @MethodSource("defects")
     void thePageOfADefectMatchesItsGeneratedText(Map.Entry<String, Defect> entry) {
-        golden(PAGES.resolve(entry.getKey() + ".md"), new DefectPage(entry.getValue()).text());
+        assertMatchesGolden(
+                PAGES.resolve(entry.getKey() + ".md"), new DefectPage(entry.getValue()).text());
     }
 
-    private static void golden(Path file, String text) {
+    private static void assertMatchesGolden(Path file, String text) {
         if (Golden.isWriting()) {
             Golden.write(file, text);
         }

@@ -587,7 +587,7 @@ class MutantTest {
         assertThat(
                         Stream.concat(
                                         mutants().flatMap(mutant -> mutant.trips().stream()),
-                                        DeclaredClientsTest.tripped())
+                                        DeclaredClientsTest.checksWithMutants())
                                 .distinct())
                 .containsExactlyInAnyOrderElementsOf(
                         Invariant.all().stream().map(Invariant::key).toList());

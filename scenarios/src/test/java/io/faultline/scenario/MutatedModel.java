@@ -28,7 +28,7 @@ final class MutatedModel extends ClassLoader {
     private final List<Mutation> mutations;
 
     /// The mutations that have found something to change in the classes loaded so far.
-    private final Set<Mutation> applied = ConcurrentHashMap.newKeySet();
+    private final Set<Mutation> appliedMutations = ConcurrentHashMap.newKeySet();
 
     MutatedModel(Stream<Mutation> mutations) {
         super(Mutation.class.getClassLoader());
@@ -48,7 +48,7 @@ final class MutatedModel extends ClassLoader {
         copy.setAccessible(true);
         var result = copy.invoke(null, argument);
         for (var mutation : active) {
-            if (!applied.contains(mutation)) {
+            if (!appliedMutations.contains(mutation)) {
                 throw new IllegalArgumentException(mutation + " changes nothing");
             }
         }
@@ -76,14 +76,14 @@ final class MutatedModel extends ClassLoader {
             }
             var original = file.readAllBytes();
             var own = mutations.stream().filter(it -> name.endsWith("." + it.type())).toList();
-            var code = own.isEmpty() ? original : mutated(original, own);
+            var code = own.isEmpty() ? original : mutateClass(original, own);
             return defineClass(name, code, 0, code.length);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }
     }
 
-    private byte[] mutated(byte[] original, List<Mutation> own) {
+    private byte[] mutateClass(byte[] original, List<Mutation> own) {
         var classFile =
                 ClassFile.of(
                         ClassFile.ClassHierarchyResolverOption.of(
@@ -93,14 +93,14 @@ final class MutatedModel extends ClassLoader {
                 (type, member) -> {
                     if (member instanceof MethodModel method) {
                         var meant = own.stream().filter(it -> it.isIn(method)).toList();
-                        type.transformMethod(method, mutating(method, meant));
+                        type.transformMethod(method, mutationTransform(method, meant));
                     } else {
                         type.with(member);
                     }
                 });
     }
 
-    private MethodTransform mutating(MethodModel method, List<Mutation> meant) {
+    private MethodTransform mutationTransform(MethodModel method, List<Mutation> meant) {
         return (builder, element) -> {
             if (!meant.isEmpty() && element instanceof CodeModel original) {
                 builder.withCode(code -> write(code, method, original, meant));
@@ -128,7 +128,7 @@ final class MutatedModel extends ClassLoader {
     }
 
     private void ifActive(CodeBuilder code, Mutation mutation, Consumer<CodeBuilder> then) {
-        applied.add(mutation);
+        appliedMutations.add(mutation);
         var otherwise = code.newLabel();
         code.loadConstant(mutations.indexOf(mutation))
                 .invokestatic(SWITCHES, "isActive", MethodTypeDesc.of(CD_boolean, CD_int))

@@ -24,7 +24,7 @@ class NativeDurabilityTest {
     @BeforeAll
     static void losePowerRepeatedly() {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
         var run =
                 Run.of(
                         InlineRuns.scenario(

@@ -16,7 +16,7 @@ class NativeTimeoutsTest {
     @BeforeAll
     static void requirePython() {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
     }
 
     private static List<String> printed(String scenario) {

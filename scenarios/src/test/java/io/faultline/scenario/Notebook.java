@@ -64,7 +64,7 @@ public record Notebook(NodeId node, String keeper) implements OwnActor {
             }
         }
 
-        private void keep(String note) {
+        private void storeNote(String note) {
             notes.add(note);
         }
 
@@ -72,7 +72,7 @@ public record Notebook(NodeId node, String keeper) implements OwnActor {
         protected void handle(Message message) {
             switch (message) {
                 case Add(var from, var number, var note) -> {
-                    keep(note);
+                    storeNote(note);
                     send(world.guest(from), new Answer(number, ""));
                 }
                 case Look(var from, var number) ->

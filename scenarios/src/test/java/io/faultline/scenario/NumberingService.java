@@ -35,7 +35,7 @@ final class NumberingService {
     private final Tenth tenth;
     private final List<Integer> orders = new ArrayList<>(List.of(1, 2, 3));
     private final Map<String, Integer> numbers = new HashMap<>();
-    private int last = orders.size();
+    private int lastOrderNumber = orders.size();
     private int unpublished;
     private int requests;
 
@@ -51,7 +51,7 @@ final class NumberingService {
         server.createContext(
                 "/",
                 exchange -> {
-                    var response = service.answer(exchange);
+                    var response = service.respond(exchange);
                     exchange.sendResponseHeaders(response.status, 0);
                     exchange.getResponseBody()
                             .write(response.body.getBytes(StandardCharsets.UTF_8));
@@ -60,7 +60,7 @@ final class NumberingService {
         server.start();
     }
 
-    private Response answer(HttpExchange exchange) throws IOException {
+    private Response respond(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
         if (exchange.getRequestMethod().equals("POST")) {
             var response =
@@ -68,7 +68,8 @@ final class NumberingService {
                             new String(
                                     exchange.getRequestBody().readAllBytes(),
                                     StandardCharsets.UTF_8));
-            exchange.getResponseHeaders().set("Location", "http://shop/orders/" + last + "?new");
+            exchange.getResponseHeaders()
+                    .set("Location", "http://shop/orders/" + lastOrderNumber + "?new");
             return response;
         }
         return new Response(
@@ -89,23 +90,23 @@ final class NumberingService {
         }
         var action = isTenth ? tenth : Tenth.STORES;
         if (action == Tenth.REUSES_THE_NUMBER) {
-            return created(last);
+            return created(lastOrderNumber);
         }
-        last++;
+        lastOrderNumber++;
         if (action != Tenth.DROPS) {
-            orders.add(last);
+            orders.add(lastOrderNumber);
         }
         if (!key.isEmpty() && action != Tenth.FAILS_AND_FORGETS_THE_KEY) {
-            numbers.put(key, last);
+            numbers.put(key, lastOrderNumber);
         }
         if (action == Tenth.STORES_TWICE) {
-            last++;
+            lastOrderNumber++;
         }
         if (action == Tenth.STORES_TWICE || action == Tenth.LISTS_TWICE) {
-            orders.add(last);
+            orders.add(lastOrderNumber);
         }
         if (action == Tenth.FAILS_BEFORE_PUBLISHING) {
-            unpublished = last;
+            unpublished = lastOrderNumber;
         }
         return switch (action) {
             case FAILS_AFTER_STORING,
@@ -114,7 +115,7 @@ final class NumberingService {
                     KEEPS_FAILING ->
                     new Response(500, "");
             case ANSWERS_WITHOUT_NUMBER -> new Response(200, "{}");
-            default -> created(last);
+            default -> created(lastOrderNumber);
         };
     }
 

@@ -21,22 +21,27 @@ import java.util.stream.Stream;
 /// A check holds only on the kinds of host on which it can observe a violation.
 class ObservabilityTest {
 
-    private static final String JAVA =
+    private static final String JAVA_PROGRAM =
             "{ main: %s, arguments: [sleep 9000], enableAssertions: true }"
                     .formatted(ScriptedProgram.class.getName());
-    private static final String IN = ", directory: src/test/resources/crashes }";
+    private static final String DIRECTORY_SETTING = ", directory: src/test/resources/crashes }";
     private static final Map<String, String> HOSTS =
             Map.of(
-                    "java", JAVA,
-                    "java without -ea", JAVA.replace("true", "false"),
-                    "node", "{ command: [node, -e, 'setTimeout(() => {}, 9000)']" + IN,
+                    "java", JAVA_PROGRAM,
+                    "java without -ea", JAVA_PROGRAM.replace("true", "false"),
+                    "node",
+                            "{ command: [node, -e, 'setTimeout(() => {}, 9000)']"
+                                    + DIRECTORY_SETTING,
                     "python",
-                            "{ command: [sh, -c, 'python3 -c \"import time; time.sleep(9)\"']" + IN,
-                    "python -O", "{ command: [python3, -O, -c, 'import time; time.sleep(9)']" + IN,
-                    "shell", "{ command: [sleep, 9]" + IN,
+                            "{ command: [sh, -c, 'python3 -c \"import time; time.sleep(9)\"']"
+                                    + DIRECTORY_SETTING,
+                    "python -O",
+                            "{ command: [python3, -O, -c, 'import time; time.sleep(9)']"
+                                    + DIRECTORY_SETTING,
+                    "shell", "{ command: [sleep, 9]" + DIRECTORY_SETTING,
                     "python and another server",
                             "{ command: [bash, -c, 'python3 -V; echo >/dev/tcp/app/1; sleep 9']"
-                                    + IN,
+                                    + DIRECTORY_SETTING,
                     "server", "{ service: redis, server: { substitute: never } }");
 
     /// The checks of the table's columns, by the beginnings of their names.
@@ -54,7 +59,7 @@ class ObservabilityTest {
     @BeforeAll
     static void needsTheRuntimes() {
         ServerScenarios.assumeServer(ServiceKind.REDIS);
-        InstalledPrograms.assume("node", "python3");
+        InstalledPrograms.assumeInstalled("node", "python3");
     }
 
     private static Result run(String programs, String expect) {
@@ -100,7 +105,7 @@ class ObservabilityTest {
         var result =
                 run(
                         "app: %s, helper: %s, db: %s"
-                                .formatted(JAVA, HOSTS.get("shell"), HOSTS.get("server")),
+                                .formatted(JAVA_PROGRAM, HOSTS.get("shell"), HOSTS.get("server")),
                         "never: [thread-deadlock], observed: [{ thread-deadlock: {}, by: app,"
                                 + " count: 0 }]");
 
@@ -150,7 +155,7 @@ class ObservabilityTest {
         }
     }
 
-    private static String accepted(Set<String> names, String entry, String section) {
+    private static String acceptedEntries(Set<String> names, String entry, String section) {
         return names.stream()
                 .sorted()
                 .map(entry::formatted)
@@ -170,15 +175,16 @@ class ObservabilityTest {
                                 + "expect: { always: [%s], never: [%s], eventually: [%s] }\n"
                                 + "thresholds: { %s }",
                         HOSTS.get("shell"),
-                        accepted(names.always(), "'%s'", "expect: { always: [%s] }"),
-                        accepted(names.never(), "'%s'", "expect: { never: [%s] }"),
-                        accepted(
+                        acceptedEntries(names.always(), "'%s'", "expect: { always: [%s] }"),
+                        acceptedEntries(names.never(), "'%s'", "expect: { never: [%s] }"),
+                        acceptedEntries(
                                 names.eventually(),
                                 "{ %s: { within: 0s } }",
                                 "expect: { eventually: [%s] }"),
                         Stream.of("%s: ['max<9s']", "%s: ['<1']")
                                 .map(threshold ->
-                                        accepted(names.metrics(), threshold, "thresholds: { %s }"))
+                                        acceptedEntries(
+                                                names.metrics(), threshold, "thresholds: { %s }"))
                                 .filter(it -> !it.isEmpty())
                                 .collect(Collectors.joining(", ")));
 
@@ -212,7 +218,7 @@ class ObservabilityTest {
                         faults: [{ at: 100ms, for: 2s, isolation: { nodes: [db] } }]
                         expect: { never: [message-lost] }
                         """,
-                        IN, HOSTS.get("shell"));
+                        DIRECTORY_SETTING, HOSTS.get("shell"));
 
         assertThat(InlineRuns.judgement(result, "never message-lost").answer())
                 .isEqualTo(Answer.VIOLATED);

@@ -47,7 +47,7 @@ class OwnSystemTest {
         return run(text).verdict().exitCode();
     }
 
-    private static List<String> found(Result result) {
+    private static List<String> findingLabels(Result result) {
         return result.findings().stream().map(Finding::label).toList();
     }
 
@@ -65,7 +65,7 @@ class OwnSystemTest {
                                 """);
 
         assertThat(result.verdict().exitCode()).isZero();
-        assertThat(found(result)).doesNotContain("standstill");
+        assertThat(findingLabels(result)).doesNotContain("standstill");
     }
 
     @Test
@@ -80,7 +80,7 @@ class OwnSystemTest {
                                 """);
 
         assertThat(result.verdict().exitCode()).isZero();
-        assertThat(found(result)).contains("permit-shortage");
+        assertThat(findingLabels(result)).contains("permit-shortage");
     }
 
     @Test
@@ -144,7 +144,7 @@ class OwnSystemTest {
                         """);
 
         assertThat(result.trace().all(SelfStopped.class)).isNotEmpty();
-        assertThat(found(result)).contains("self-inflicted-outage");
+        assertThat(findingLabels(result)).contains("self-inflicted-outage");
     }
 
     @Test

@@ -46,8 +46,8 @@ class PeerMutantTest {
         model = new MutatedModel(mutants().map(Mutant::mutation));
     }
 
-    /// @param trips the metric that notices it
-    record Mutant(String name, Mutation mutation, String trips) {
+    /// @param detectingMetric the metric that notices it
+    record Mutant(String name, Mutation mutation, String detectingMetric) {
         @Override
         public String toString() {
             return name;
@@ -90,6 +90,6 @@ class PeerMutantTest {
     @MethodSource("mutants")
     void eachMutantViolatesTheExpectedCheck(Mutant mutant) throws ReflectiveOperationException {
         assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF, model, List.of(mutant.mutation())))
-                .anyMatch(name -> name.startsWith(mutant.trips()));
+                .anyMatch(name -> name.startsWith(mutant.detectingMetric()));
     }
 }

@@ -57,7 +57,7 @@ class PinnedProgramsTest {
     @MethodSource("nativeNames")
     void aRunOfNativeProgramsKeepsItsVerdict(String name) {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
         Stream.of(ServiceKind.POSTGRES, ServiceKind.REDIS)
                 .filter(service -> name.startsWith(Kind.name(service)))
                 .forEach(ServerScenarios::assumeServer);

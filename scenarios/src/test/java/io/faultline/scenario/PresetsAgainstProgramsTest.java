@@ -26,7 +26,7 @@ class PresetsAgainstProgramsTest {
     private static final int MODEL_RUNS = 200;
     private static final double TOLERANCE = 0.15;
 
-    private static Run real(String service, String file) {
+    private static Run runRealService(String service, String file) {
         return ServerScenarios.of(service, CALIBRATION.resolve("programs/" + file).toString())
                 .run();
     }
@@ -54,14 +54,14 @@ class PresetsAgainstProgramsTest {
     }
 
     /// How much longer the preset's median is, as a share of the real one.
-    private static double difference(String model, Run real, String text) {
+    private static double relativeMedianError(String model, Run real, String text) {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(CALIBRATION.resolve(model));
         var metric = scenario.thresholds().keySet().iterator().next();
         var fit =
                 new GoodnessOfFit(
                         timesUntil(text, real),
                         new LatencyPredictor(new LocalEngine(1), metric)
-                                .times(scenario, MODEL_RUNS));
+                                .latencyNanos(scenario, MODEL_RUNS));
         assertThat(fit.measured()).hasSizeGreaterThanOrEqualTo(20);
         System.out.printf(
                 Locale.ROOT,
@@ -71,8 +71,8 @@ class PresetsAgainstProgramsTest {
                 fit.measured().length,
                 seconds(fit.measured()),
                 seconds(fit.predicted()),
-                100 * fit.difference(50));
-        return fit.difference(50);
+                100 * fit.relativeError(50));
+        return fit.relativeError(50);
     }
 
     private static String seconds(double... times) {
@@ -85,23 +85,31 @@ class PresetsAgainstProgramsTest {
 
     @Test
     void etcdElectsALeaderWhenItsPresetDoes() {
-        assertThat(difference("etcd-3.yaml", real("etcd", "etcd.yaml"), " became leader at term "))
+        assertThat(
+                        relativeMedianError(
+                                "etcd-3.yaml",
+                                runRealService("etcd", "etcd.yaml"),
+                                " became leader at term "))
                 .isBetween(-TOLERANCE, TOLERANCE);
     }
 
     @Test
     void sentinelsAgreeAndPromoteAReplicaWhenTheirPresetDoes() {
-        var run = real("redis", "sentinel.yaml");
+        var run = runRealService("redis", "sentinel.yaml");
 
-        assertThat(difference("redis-sentinel-5s.yaml", run, "+odown"))
+        assertThat(relativeMedianError("redis-sentinel-5s.yaml", run, "+odown"))
                 .isBetween(-TOLERANCE, TOLERANCE);
-        assertThat(difference("redis-sentinel-5s.yaml", run, "MASTER MODE enabled"))
+        assertThat(relativeMedianError("redis-sentinel-5s.yaml", run, "MASTER MODE enabled"))
                 .isBetween(-TOLERANCE, TOLERANCE);
     }
 
     @Test
     void patroniPromotesAStandbyWhenItsPresetDoes() {
-        assertThat(difference("patroni.yaml", real("etcd", "patroni.yaml"), "promoted self"))
+        assertThat(
+                        relativeMedianError(
+                                "patroni.yaml",
+                                runRealService("etcd", "patroni.yaml"),
+                                "promoted self"))
                 .isBetween(-TOLERANCE, TOLERANCE);
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.scenario;
 
 import static io.faultline.scenario.LoadedServers.millis;
+import static io.faultline.scenario.LoadedServers.observationSeconds;
 import static io.faultline.scenario.LoadedServers.run;
-import static io.faultline.scenario.LoadedServers.times;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,7 +23,7 @@ class ProcessorTimeTest {
 
     private static final String WRITES = "client.latency{during:chaos,operation:add}";
 
-    private static Result loaded(String web, String load, String faults) {
+    private static Result runUnderLoad(String web, String load, String faults) {
         return run(
                 web,
                 "timeout: 20s",
@@ -35,14 +35,14 @@ class ProcessorTimeTest {
     @Test
     void theLongestMatchingPrefixSetsTheCostAndASlowNodeMultipliesIt() {
         var result =
-                loaded(
+                runUnderLoad(
                         "cpu: { start: 2s, request: 1ms, requests: { POST: 7ms, /items: 100ms,"
                                 + " /itemz: 1s } }",
                         "rate: 1/s, arrivals: regular",
                         "{ at: 2s, for: 2s, slow-node: { nodes: [web], factor: 3, overhead: 0ms }"
                                 + " }");
 
-        assertThat(times(result, PortOpened.class, "web")).containsExactly(2.0);
+        assertThat(observationSeconds(result, PortOpened.class, "web")).containsExactly(2.0);
         assertThat(millis(result, WRITES, Statistic.Plain.MIN)).isBetween(100.0, 110.0);
         assertThat(millis(result, WRITES, Statistic.Plain.MAX)).isBetween(300.0, 310.0);
         assertThat(result.verdict().notes())
@@ -56,7 +56,7 @@ class ProcessorTimeTest {
     @CsvSource({"1, 400", "2, 200", "4, 100"})
     void threadsShareTheCores(int cores, double latency) {
         var result =
-                loaded(
+                runUnderLoad(
                         "properties: { threads: 4 }, cpu: { cores: %s, request: 100ms }"
                                 .formatted(cores),
                         "rate: 1000/s, concurrency: 4",
@@ -70,7 +70,7 @@ class ProcessorTimeTest {
     @Tag("programs")
     void processingStallsDuringAPause() {
         var result =
-                loaded(
+                runUnderLoad(
                         "cpu: { request: 300ms }",
                         "rate: 1000/s, concurrency: 1",
                         "{ at: 1s, for: 2s, pause: { nodes: [web] } }");
@@ -83,13 +83,13 @@ class ProcessorTimeTest {
     @Tag("programs")
     void aBacklogDoesNotMakeASlowNodeFaster() {
         var result =
-                loaded(
+                runUnderLoad(
                         "arguments: []",
                         "rate: 1000/s, concurrency: 10",
                         "{ at: 0s, for: 4s, slow-node: { nodes: [web], factor: 1, overhead: 100ms }"
                                 + " }");
 
-        assertThat(InlineRuns.measured(result, WRITES, Statistic.Plain.COUNT))
+        assertThat(InlineRuns.metricStatistic(result, WRITES, Statistic.Plain.COUNT))
                 .isBetween(20.0, 60.0);
     }
 

@@ -36,7 +36,7 @@ class ProductionNamesTest {
             String resolver, String tool, String build, String command, @TempDir Path directory)
             throws IOException {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume(tool);
+        InstalledPrograms.assumeInstalled(tool);
         RealLinux.execute("sh", "-c", build, SOURCES.toString(), directory.toString());
 
         var run =
@@ -71,7 +71,7 @@ class ProductionNamesTest {
     @Test
     void aDeclaredClientFollowsTheNameOfThePrimaryThroughAFailover() {
         ServerScenarios.assumeServer(ServiceKind.POSTGRES);
-        InstalledPrograms.assume("psql");
+        InstalledPrograms.assumeInstalled("psql");
 
         var run =
                 Run.of(

@@ -21,7 +21,7 @@ class ProgramDiagnosesTest {
 
     private static final String SERVER = SimpleServer.class.getName();
 
-    private static Result paused(String cost, int retries, String quiet) {
+    private static Result runWithPause(String cost, int retries, String quiet) {
         return run(
                 "cpu: { request: %s }".formatted(cost),
                 "timeout: 1s, retries: " + retries,
@@ -40,11 +40,11 @@ class ProgramDiagnosesTest {
 
     @Test
     void retriesThatOutlastTheirTriggerAreMetastable() {
-        var storm = paused("250ms", 3, "15s");
+        var storm = runWithPause("250ms", 3, "15s");
 
         assertThat(finding(storm, "metastable").sentence()).contains("0 of ", "came too late");
         assertThat(storm.verdict().exitCode()).isEqualTo(3);
-        var healthy = paused("250ms", 0, "15s");
+        var healthy = runWithPause("250ms", 0, "15s");
         assertThat(answer(healthy, "metastable")).isEqualTo(Answer.HELD);
         assertThat(finding(storm, "metastable").certificate().verify(healthy.trace())).isFalse();
     }
@@ -53,7 +53,7 @@ class ProgramDiagnosesTest {
     @Tag("slow")
     @Tag("programs")
     void aBacklogThatIsStillShrinkingIsOnlySuspected() {
-        var draining = InlineRuns.judgement(paused("450ms", 0, "20s"), "never metastable");
+        var draining = InlineRuns.judgement(runWithPause("450ms", 0, "20s"), "never metastable");
 
         assertThat(draining.answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(draining.finding()).contains("catching up");
@@ -63,7 +63,8 @@ class ProgramDiagnosesTest {
     @Tag("slow")
     @Tag("programs")
     void aLoadThatEndsWithTheFaultCannotShowARecovery() {
-        assertThat(answer(paused("250ms", 3, "0s"), "metastable")).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(answer(runWithPause("250ms", 3, "0s"), "metastable"))
+                .isEqualTo(Answer.INCONCLUSIVE);
     }
 
     @ParameterizedTest
@@ -83,7 +84,7 @@ class ProgramDiagnosesTest {
         assertThat(answer(result, "metastable")).isEqualTo(answer);
     }
 
-    private static Result restarted(String startPeriod) {
+    private static Result runWithRestarts(String startPeriod) {
         return InlineRuns.run(
                 """
                 programs:
@@ -100,11 +101,11 @@ class ProgramDiagnosesTest {
 
     @Test
     void aLivenessProbeThatIsFasterThanTheStartIsARecoveryLivelock() {
-        assertThat(finding(restarted("0s"), "recovery-livelock{spinning}").sentence())
+        assertThat(finding(runWithRestarts("0s"), "recovery-livelock{spinning}").sentence())
                 .isEqualTo(
                         "web was stopped by its health check 5 times in a row without listening on"
                                 + " a port again");
-        assertThat(restarted("10s").verdict().exitCode()).isZero();
+        assertThat(runWithRestarts("10s").verdict().exitCode()).isZero();
     }
 
     @ParameterizedTest
@@ -130,7 +131,7 @@ class ProgramDiagnosesTest {
         assertThat(result.findings()).allMatch(it -> it.certificate().verify(result.trace()));
     }
 
-    private static Result chained(String secondFollows) {
+    private static Result runChain(String secondFollows) {
         return InlineRuns.run(
                 """
                 programs:
@@ -146,11 +147,11 @@ class ProgramDiagnosesTest {
 
     @Test
     void hostsThatNoFaultHitAndThatFailInTurnAreACascade() {
-        assertThat(finding(chained("b"), "cascade").sentence())
+        assertThat(finding(runChain("b"), "cascade").sentence())
                 .matches(
                         "after the kill of a, 2 hosts that no fault had hit failed: b exited at .*,"
                                 + " then c exited at .*");
-        assertThat(answer(chained("c"), "cascade")).isEqualTo(Answer.HELD);
+        assertThat(answer(runChain("c"), "cascade")).isEqualTo(Answer.HELD);
     }
 
     @ParameterizedTest

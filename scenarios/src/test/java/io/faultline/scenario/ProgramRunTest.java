@@ -23,14 +23,14 @@ import java.util.List;
 /// Programs run as they are, from a test that has no options for its JVM.
 class ProgramRunTest {
 
-    private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
     /// Says the time in seconds, and ends at five.
     static class Talker {
 
         public static void main(String[] args) throws InterruptedException {
             while (true) {
-                long time = Instant.now().getEpochSecond() - BEGINNING.getEpochSecond();
+                long time = Instant.now().getEpochSecond() - START_TIME.getEpochSecond();
                 System.out.println(args[0] + " " + time);
                 if (time >= 5) {
                     System.exit(3);
@@ -118,7 +118,7 @@ class ProgramRunTest {
         var run = beginner.run();
         assertThat(run.held()).isFalse();
         assertThat(run.summary()).contains("talkers: programs run until the first fault, two");
-        assertThat(run.falseStart().orElseThrow().sentence())
+        assertThat(run.falseStart().orElseThrow().description())
                 .matches(
                         "two exited at 4\\.0+\\d*s with exit code 1: Exception in thread \"main\""
                                 + " java.lang.IllegalStateException: no config");

@@ -35,7 +35,7 @@ import java.util.zip.ZipEntry;
 /// How programs are written in a scenario.
 class ProgramsTest {
 
-    private static final String REST =
+    private static final String BASE_SCENARIO =
             """
             apiVersion: faultline/v2
             name: programs
@@ -44,7 +44,7 @@ class ProgramsTest {
             """;
 
     private static final String THREE =
-            REST
+            BASE_SCENARIO
                     + """
                     programs:
                       classPath: lib/*
@@ -63,14 +63,14 @@ class ProgramsTest {
         try (var jar =
                 new JarOutputStream(Files.newOutputStream(folder.resolve("lib/server.jar")))) {
             jar.putNextEntry(new JarEntry("org/acme/Server.class"));
-            jar.write(server());
+            jar.write(serverClassBytes());
         }
         Files.createDirectories(folder.resolve("classes/org/acme"));
-        Files.write(folder.resolve("classes/org/acme/Server.class"), server());
+        Files.write(folder.resolve("classes/org/acme/Server.class"), serverClassBytes());
     }
 
     /// A class with a `main`, which does nothing.
-    private static byte[] server() {
+    private static byte[] serverClassBytes() {
         return ClassFile.of()
                 .build(
                         ClassDesc.of("org.acme.Server"),
@@ -88,7 +88,7 @@ class ProgramsTest {
         return new ScenarioParser().read(source, Map.of()).build().scenario();
     }
 
-    private void refuses(String text, String... messages) {
+    private void assertRefused(String text, String... messages) {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> read(text))
                 .satisfies(e ->
@@ -101,7 +101,7 @@ class ProgramsTest {
     @Test
     void aJarCanBeReadConcurrently() {
         var server = new MainClass("org.acme.Server", List.of(folder.resolve("lib/server.jar")));
-        assertThat(IntStream.range(0, 2_000).parallel().mapToObj(_ -> server.mistake()))
+        assertThat(IntStream.range(0, 2_000).parallel().mapToObj(_ -> server.validationError()))
                 .containsOnly(Optional.empty());
     }
 
@@ -114,7 +114,7 @@ class ProgramsTest {
 
     @Test
     void aProgramInheritsUnspecifiedSettingsThroughLike() {
-        var third = read(THREE).programs().orElseThrow().whole("zk3");
+        var third = read(THREE).programs().orElseThrow().resolvedSettings("zk3");
         assertThat(third.main()).contains("org.acme.Server");
         assertThat(third.arguments()).containsExactly(new Literal("zoo.cfg"), new Literal("7"));
         assertThat(third.properties())
@@ -137,11 +137,12 @@ class ProgramsTest {
                   zk1: { main: Job.java }
                   other: { like: zk1, main: org.acme.Server }
                 """;
-        var programs = read(REST + text).programs().orElseThrow();
+        var programs = read(BASE_SCENARIO + text).programs().orElseThrow();
         var ready = programs.with(PreparedPrograms.of(programs.code()));
-        assertThat(ready.whole("zk1").main()).contains("Job");
-        assertThat(ready.whole("other").main()).contains("org.acme.Server");
-        assertThat(ready.whole("other").classPath()).isEqualTo(ready.whole("zk1").classPath());
+        assertThat(ready.resolvedSettings("zk1").main()).contains("Job");
+        assertThat(ready.resolvedSettings("other").main()).contains("org.acme.Server");
+        assertThat(ready.resolvedSettings("other").classPath())
+                .isEqualTo(ready.resolvedSettings("zk1").classPath());
     }
 
     @Test
@@ -152,16 +153,16 @@ class ProgramsTest {
         var jar = folder.resolve("server.jar");
         try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
             out.putNextEntry(new ZipEntry("org/acme/Server.class"));
-            out.write(server());
+            out.write(serverClassBytes());
         }
-        var rest = REST.replace("zk1", "one");
+        var rest = BASE_SCENARIO.replace("zk1", "one");
         for (var programs :
                 List.of("one: { classPath: server.jar }", "classPath: server.jar, one: {}")) {
             assertThat(
                             read(rest + "programs: { " + programs + " }")
                                     .programs()
                                     .orElseThrow()
-                                    .whole("one")
+                                    .resolvedSettings("one")
                                     .main())
                     .contains("org.acme.Server");
         }
@@ -175,7 +176,7 @@ class ProgramsTest {
     }
 
     private static final String REPLICATED =
-            REST.replace("[zk1]", "[zk, project]")
+            BASE_SCENARIO.replace("[zk1]", "[zk, project]")
                     + """
                     programs:
                       classPath: lib/*
@@ -198,14 +199,14 @@ class ProgramsTest {
 
     @Test
     void ambiguousReplicaNamesAndInvalidReplicaCountsAreRejected() {
-        refuses(
+        assertRefused(
                 REPLICATED + "  zk2: { like: zk }",
                 "programs.yaml:6:3: programs: zk and zk2 both use the name zk2; rename one of"
                         + " them");
-        refuses(
+        assertRefused(
                 REPLICATED.replace("replicas: 2", "replicas: 0"),
                 "programs.yaml:7:42: zk: replicas must be between 1 and 250; got 0");
-        refuses(
+        assertRefused(
                 REPLICATED + "expect: { observed: [{ by: zk, count: 0, printed: {} }] }",
                 "programs.yaml:11:28: 'by' must name one host, but zk has replicas; name one of"
                         + " zk1, zk2, or remove 'by' to match any host");
@@ -213,8 +214,8 @@ class ProgramsTest {
 
     @Test
     void anInvalidLibraryOfAProgramIsReportedAtItsSourcePosition() {
-        refuses(
-                REST
+        assertRefused(
+                BASE_SCENARIO
                         + "programs: { zk1: { main: SERVER, libraries: [zookeeper] }, b: { like:"
                         + " zk1 } }",
                 "programs.yaml:5:"
@@ -225,20 +226,20 @@ class ProgramsTest {
 
     @Test
     void aServiceRejectsUserCodeAndMariaDbRejectsReplicas() {
-        refuses(
-                REST + "programs: { zk1: { service: redis, main: A } }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { zk1: { service: redis, main: A } }",
                 "programs.yaml:5:18: zk1: a service must not have main, arguments, before, project,"
                         + " classPath, libraries or versions; remove them, or remove service");
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(
-                        () -> read(REST + "programs: { zk: { service: mariadb, replicas: 2 } }"))
+                .isThrownBy(() ->
+                        read(BASE_SCENARIO + "programs: { zk: { service: mariadb, replicas: 2 } }"))
                 .withMessageContaining("replicas of mariadb must be 1");
     }
 
     @Test
     void aMissingDirectoryIsReportedAtItsSourcePosition() {
-        refuses(
-                REST
+        assertRefused(
+                BASE_SCENARIO
                         + """
                         programs:
                           classPath: jars/*
@@ -250,16 +251,16 @@ class ProgramsTest {
 
     @Test
     void anUnusableMainClassOrJarIsRejectedWithTheReason() throws IOException {
-        var programs = REST + "programs: { classPath: lib/*, zk1: { main: ";
-        refuses(
+        var programs = BASE_SCENARIO + "programs: { classPath: lib/*, zk1: { main: ";
+        assertRefused(
                 programs + "org.acme.Sever } }",
                 "programs.yaml:5:44: there is no class 'org.acme.Sever' on the class path — did you"
                         + " mean 'org.acme.Server'?");
-        refuses(
+        assertRefused(
                 programs + "java.lang.Object } }",
                 "programs.yaml:5:44: the class 'java.lang.Object' has no main method");
         Files.writeString(folder.resolve("lib/server.jar"), "not found");
-        refuses(
+        assertRefused(
                 programs + "org.acme.Server } }",
                 "programs.yaml:5:24: classPath names 'lib/server.jar', which is not a valid jar:"
                         + " zip END header not found");
@@ -267,56 +268,56 @@ class ProgramsTest {
 
     @Test
     void anInvalidSettingIsReportedAtItsSourcePosition() {
-        refuses(
-                REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
                 "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"
                         + " preemptEvery, stepTime, enableAssertions, jvmOptions, startDate,"
                         + " fileSystem, varyLoad, allowUnsupported — did you mean 'classPath'?");
-        refuses(
-                REST + "programs: { classPath: [classes, lib/*], zk1: { main: SERVER } }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { classPath: [classes, lib/*], zk1: { main: SERVER } }",
                 "programs.yaml:5:24: classPath must be one text with ':' between its entries, as in"
                         + " classes:lib/*; got a list");
-        refuses(
-                REST + "programs: { zk1: { like: zk2 } }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { zk1: { like: zk2 } }",
                 "programs.yaml:5:11: programs: 'like' of zk1 must name a program; got 'zk2'; known:"
                         + " zk1");
-        refuses(
-                REST + "programs: { zk1: { like: zk1 } }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { zk1: { like: zk1 } }",
                 "programs.yaml:5:11: programs: zk1 inherits from itself through 'like'");
-        refuses(
-                REST + "programs: { zk1: { main: SERVER }, Client: { main: Client } }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { zk1: { main: SERVER }, Client: { main: Client } }",
                 "programs.yaml:5:11: programs: a program's name is its hostname and must consist of"
                         + " lower-case letters, digits and dashes; got 'Client'");
-        refuses(
-                REST + "programs: { zk1: {} }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { zk1: {} }",
                 "programs.yaml:5:18: zk1: a program must have service, image, command, project (a"
                         + " Maven or Gradle directory), main (a fully qualified class name), like"
                         + " (another program), or a single jar with a Main-Class as its classPath");
-        refuses(
-                REST + "programs: { zk1: { main: SERVER } }\ntopology: { partitions: 3 }",
+        assertRefused(
+                BASE_SCENARIO + "programs: { zk1: { main: SERVER } }\ntopology: { partitions: 3 }",
                 "programs.yaml:6:25: a scenario with programs must not have shards; remove"
                         + " 'partitions'");
-        refuses(
-                (REST
+        assertRefused(
+                (BASE_SCENARIO
                                 + "programs: { zk1: { main: SERVER } }\n"
                                 + "roles: { leader: { listensOn: 2888 } }")
                         .replace("[zk1]", "{ role: lead }"),
                 "programs.yaml:4:44: unknown role 'lead'; known: leader, any, partitions, handlers,"
                         + " coordinator, primaries — did you mean 'leader'?");
-        refuses(
-                (REST + "programs: { zk1: { main: SERVER } }")
+        assertRefused(
+                (BASE_SCENARIO + "programs: { zk1: { main: SERVER } }")
                         .replace("at: 1s", "after: { bytes-received: { to: zk1 } }"),
                 "programs.yaml:4:21: bytes-received must have a size above 0B, as in size: 100KB");
-        refuses(
-                (REST + "programs: { zk1: { main: SERVER } }")
+        assertRefused(
+                (BASE_SCENARIO + "programs: { zk1: { main: SERVER } }")
                         .replace("at: 1s", "after: { bytes-received: { size: 5 } }"),
                 "programs.yaml:4:45: '5' is not a size; write a number and B, KB, MB or GB: 1KB,"
                         + " 1.5MB");
-        refuses(
-                (REST + "programs: { zk1: { main: SERVER } }").replace("[zk1]", "[zk4]"),
+        assertRefused(
+                (BASE_SCENARIO + "programs: { zk1: { main: SERVER } }").replace("[zk1]", "[zk4]"),
                 "programs.yaml:4:37: unknown node 'zk4'; known: zk1 — did you mean 'zk1'?");
-        refuses(
-                (REST
+        assertRefused(
+                (BASE_SCENARIO
                                 + "programs: { zk1: { main: SERVER } }\n"
                                 + "topology: { partitions: 0, nodes: 1 }")
                         .replace("/v2", "/v1")

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 class PublishedOverloadsTest {
 
     private static final Path EXAMPLES = Path.of("../docs/examples/applications/overload");
-    private static final Path OTHERS = Path.of("src/test/resources/overload");
+    private static final Path TEST_SCENARIOS = Path.of("src/test/resources/overload");
 
     @ParameterizedTest
     @CsvSource({
@@ -32,9 +32,9 @@ class PublishedOverloadsTest {
     void eachPublishedOverloadIsDiagnosedAndHoldsWithItsRemedy(
             String name, String diagnosis, String parameter, String remedy) {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("gunicorn", "haproxy", "nginx", "etcd");
+        InstalledPrograms.assumeInstalled("gunicorn", "haproxy", "nginx", "etcd");
         var file =
-                Stream.of(EXAMPLES, OTHERS)
+                Stream.of(EXAMPLES, TEST_SCENARIOS)
                         .map(it -> it.resolve(name + ".yaml"))
                         .filter(Files::exists)
                         .findFirst();

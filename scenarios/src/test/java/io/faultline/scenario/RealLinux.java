@@ -27,7 +27,7 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
     private RealLinux() {}
 
     /// A command that runs another in a network namespace that has only IPv4 loopback.
-    static List<String> isolated(List<String> command) {
+    static List<String> inNetworkNamespace(List<String> command) {
         return Stream.concat(
                         Stream.of(
                                 "unshare",
@@ -45,8 +45,9 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
     /// Skips the test where an ordinary user cannot create namespaces, unless the build requires
     /// it.
     static void assumeIsolation() {
-        InstalledPrograms.assume("unshare", "ip");
-        if (!lines(Path.of("/"), isolated(List.of("echo", "entered"))).contains("entered")) {
+        InstalledPrograms.assumeInstalled("unshare", "ip");
+        if (!lines(Path.of("/"), inNetworkNamespace(List.of("echo", "entered")))
+                .contains("entered")) {
             InstalledPrograms.skip(
                     "user namespaces are denied; set the sysctl"
                             + " kernel.apparmor_restrict_unprivileged_userns to 0");
@@ -62,7 +63,7 @@ exec unshare --user --map-user=999 --map-group=999 "$@"
                 execute("chmod", "-R", "a+rwX", copy.toString());
                 return lines(copy, command);
             } finally {
-                FileTree.empty(copy);
+                FileTree.createOrClear(copy);
                 Files.delete(copy);
             }
         } catch (IOException e) {

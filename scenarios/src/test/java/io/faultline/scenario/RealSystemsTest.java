@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 /// What the manual says of real systems comes to pass with the settings that it gives for them.
 class RealSystemsTest {
 
-    private static final Pattern MEMBERS =
+    private static final Pattern MEMBER_ROW =
             Pattern.compile(
                     "(?m)^\\| (.+) \\| (cut off|accused) \\| `(\\{.+\\})` \\| (\\S*) ?\\| (\\S*)"
                             + " ?\\|$");
-    private static final Pattern BRAKES =
+    private static final Pattern BRAKE_ROW =
             Pattern.compile("(?m)^\\| (.+) \\| `(\\{.+\\})` \\| (\\w+) \\|$");
 
-    private static final Pattern ELECTIONS =
+    private static final Pattern ELECTION_ROW =
             Pattern.compile("(?m)^\\| (.+) \\| `(\\{ kind: .+\\})` \\| (\\w+)\\.\\.(\\w+) \\|$");
 
     private static final NodeId N1 = new NodeId("n1");
@@ -66,7 +66,8 @@ class RealSystemsTest {
     }
 
     static Stream<Row> members() {
-        return MEMBERS.matcher(manual())
+        return MEMBER_ROW
+                .matcher(manual())
                 .results()
                 .map(row ->
                         new Row(
@@ -78,13 +79,14 @@ class RealSystemsTest {
     }
 
     static Stream<BrakeRow> brakes() {
-        return BRAKES.matcher(manual())
+        return BRAKE_ROW
+                .matcher(manual())
                 .results()
                 .map(row -> new BrakeRow(row.group(1), row.group(2), row.group(3)));
     }
 
     static Stream<ElectionRow> elections() {
-        return ELECTIONS
+        return ELECTION_ROW
                 .matcher(manual())
                 .results()
                 .map(row ->
@@ -164,7 +166,7 @@ class RealSystemsTest {
     @ParameterizedTest
     @MethodSource("elections")
     void aNewLeaderIsElectedWithinTheDocumentedTimeForEachSystem(ElectionRow row) {
-        var waits = LongStream.rangeClosed(1, 20).map(seed -> withoutLeader(row, seed));
+        var waits = LongStream.rangeClosed(1, 20).map(seed -> leaderlessNanos(row, seed));
         var found = waits.summaryStatistics();
         long from = Durations.parse(row.from).toNanos();
         long to = Durations.parse(row.to).toNanos();
@@ -174,7 +176,7 @@ class RealSystemsTest {
     }
 
     /// How long there is no leader after the first one was killed, in nanoseconds.
-    private static long withoutLeader(ElectionRow row, long seed) {
+    private static long leaderlessNanos(ElectionRow row, long seed) {
         var trace =
                 run(
                         """

@@ -37,8 +37,8 @@ class RecoveryMutantTest {
         model = new MutatedModel(mutants().flatMap(mutant -> mutant.mutations().stream()));
     }
 
-    /// @param trips what notices it
-    record Mutant(String name, List<Mutation> mutations, String... trips) {
+    /// @param detectingChecks what notices it
+    record Mutant(String name, List<Mutation> mutations, String... detectingChecks) {
         @Override
         public String toString() {
             return name;
@@ -66,6 +66,6 @@ class RecoveryMutantTest {
             throws ReflectiveOperationException {
         assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS)).isEmpty();
         assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS, model, mutant.mutations()))
-                .containsExactlyInAnyOrder(mutant.trips());
+                .containsExactlyInAnyOrder(mutant.detectingChecks());
     }
 }

@@ -24,31 +24,32 @@ class ReferenceTest {
     private static final String INDEX = "README.md";
 
     /// What was measured stands in the same folder.
-    private static final String SCALE = "scale.md";
+    private static final String SCALE_PAGE = "scale.md";
 
     /// [ServicesTest] generates it.
-    private static final String SUBSTITUTES = "substitutes.md";
+    private static final String SUBSTITUTES_PAGE = "substitutes.md";
 
     /// Written by hand.
-    private static final List<String> WRITTEN = List.of("launch.md", "samples.md", "luciferase.md");
+    private static final List<String> UNGENERATED_PAGES =
+            List.of("launch.md", "samples.md", "luciferase.md");
 
     /// Each is made once for all tests.
     private static final List<ReferencePage> PAGES =
-            ReferencePages.all().stream().map(ReferenceTest::made).toList();
+            ReferencePages.all().stream().map(ReferenceTest::withCachedSections).toList();
 
     static List<ReferencePage> pages() {
         return PAGES;
     }
 
-    private static ReferencePage made(ReferencePage page) {
+    private static ReferencePage withCachedSections(ReferencePage page) {
         var sections = page.sections();
-        return new ReferencePage(page.name(), page.about(), () -> sections);
+        return new ReferencePage(page.name(), page.description(), () -> sections);
     }
 
     @ParameterizedTest
     @MethodSource("pages")
     void eachReferencePageInTheManualMatchesTheGeneratedMarkdown(ReferencePage page) {
-        golden(page.name() + ".md", page.markdown());
+        assertMatchesGolden(page.name() + ".md", page.markdown());
     }
 
     @Test
@@ -56,9 +57,10 @@ class ReferenceTest {
         var rows =
                 pages().stream()
                         .map(page ->
-                                "| [%1$s](%1$s.md) | %2$s |\n".formatted(page.name(), page.about()))
+                                "| [%1$s](%1$s.md) | %2$s |\n"
+                                        .formatted(page.name(), page.description()))
                         .collect(Collectors.joining());
-        golden(
+        assertMatchesGolden(
                 INDEX,
                 "# Reference\n\n"
                         + "For the pages up to `scenarios`, `faultline help` followed by the page's"
@@ -81,11 +83,15 @@ class ReferenceTest {
         try (var files = Files.list(FOLDER)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> name.endsWith(".md"))
-                    .containsAll(WRITTEN)
-                    .filteredOn(name -> !WRITTEN.contains(name))
+                    .containsAll(UNGENERATED_PAGES)
+                    .filteredOn(name -> !UNGENERATED_PAGES.contains(name))
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(
-                                            Stream.of(INDEX, SCALE, SUBSTITUTES, "linux.md"),
+                                            Stream.of(
+                                                    INDEX,
+                                                    SCALE_PAGE,
+                                                    SUBSTITUTES_PAGE,
+                                                    "linux.md"),
                                             pages().stream().map(page -> page.name() + ".md"))
                                     .toList());
         }
@@ -119,7 +125,7 @@ class ReferenceTest {
         assertThat(page.sections().stream().map(ReferenceSection::anchor)).doesNotHaveDuplicates();
     }
 
-    private static void golden(String name, String text) {
+    private static void assertMatchesGolden(String name, String text) {
         var file = FOLDER.resolve(name);
         if (Golden.isWriting()) {
             Golden.write(file, text);

@@ -28,7 +28,7 @@ class RefusedFeaturesTest {
     /// A program makes a system call, and then prints a forbidden line.
     private static Run run(int call, String setting) {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
         return Run.of(
                 InlineRuns.scenario(
 """
@@ -130,7 +130,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
                         : support.note();
         return support.fails()
                 ? "fails with *"
-                        + Errno.text(support.errno())
+                        + Errno.message(support.errno())
                         + "*"
                         + (reason.isEmpty() ? "" : "; " + reason)
                 : reason;

@@ -53,8 +53,8 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
         private int call;
         private boolean writes;
         private Version newest;
-        private int answers;
-        private int told;
+        private int answerCount;
+        private int ackCount;
 
         Copy(String name, Node host, Register settings, World world) {
             super(name, host);
@@ -64,10 +64,10 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
 
         @Override
         public void start() {
-            next();
+            scheduleNextCall();
         }
 
-        private void next() {
+        private void scheduleNextCall() {
             long wait = Kronos.random(toString()).nextInt(PERIOD);
             timer(wait, Turn.TIMER.ofNobody(), () -> this.call());
         }
@@ -75,17 +75,17 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
         public void call() {
             call++;
             writes = Kronos.random(toString()).nextInt(4) == 0;
-            answers = 0;
-            told = 0;
+            answerCount = 0;
+            ackCount = 0;
             newest = version;
             Kronos.observe(
                     writes
                             ? new Called(call, "x", Operation.WRITE, toString() + call)
                             : new Called(call, "x", Operation.READ));
-            tellAll(new Ask(toString(), call));
+            broadcast(new Ask(toString(), call));
         }
 
-        private void tellAll(OwnMessage message) {
+        private void broadcast(OwnMessage message) {
             settings.copies().forEach(copy -> send(world.guest(copy), message));
         }
 
@@ -94,20 +94,20 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
         }
 
         /// A majority has answered.
-        private void asked() {
+        private void onMajorityAnswered() {
             if (writes) {
                 newest = new Version(newest.number() + 1, toString(), toString() + call);
             }
-            tellAll(new Tell(toString(), call, newest));
+            broadcast(new Tell(toString(), call, newest));
         }
 
-        private void done() {
+        private void finishCall() {
             Kronos.observe(new Returned(call, writes ? "" : newest.value()));
             call++;
-            next();
+            scheduleNextCall();
         }
 
-        private void learn(Version other) {
+        private void adoptIfNewer(Version other) {
             if (other.isNewerThan(version)) {
                 version = other;
             }
@@ -120,17 +120,17 @@ public record Register(NodeId node, List<String> copies) implements OwnActor {
                         send(world.guest(from), new Answer(number, version));
                 case Answer(var number, var other) when number == call -> {
                     newest = other.isNewerThan(newest) ? other : newest;
-                    if (isMajority(++answers)) {
-                        asked();
+                    if (isMajority(++answerCount)) {
+                        onMajorityAnswered();
                     }
                 }
                 case Tell(var from, var number, var other) -> {
-                    learn(other);
+                    adoptIfNewer(other);
                     send(world.guest(from), new Told(number));
                 }
                 case Told(var number) when number == call -> {
-                    if (isMajority(++told)) {
-                        done();
+                    if (isMajority(++ackCount)) {
+                        finishCall();
                     }
                 }
                 default -> {} // too late

@@ -23,8 +23,8 @@ class ReleasedScenariosTest {
 
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final Path ANSWERS = RELEASED.resolve("answers.txt");
-    private static final boolean ALL = Boolean.getBoolean("validation");
-    private static final long SHORT = 2_000;
+    private static final boolean RUNS_ALL = Boolean.getBoolean("validation");
+    private static final long SHORT_RUN_EVENTS = 2_000;
 
     @Test
     void scenariosOfTheReleasesGiveTheSameAnswers() throws IOException {
@@ -32,7 +32,7 @@ class ReleasedScenariosTest {
         Files.readAllLines(ANSWERS)
                 .forEach(line -> expected.put(line.substring(0, line.indexOf(' ')), line));
         var run = new TreeMap<>(expected);
-        run.values().removeIf(line -> !ALL && events(line) > SHORT);
+        run.values().removeIf(line -> !RUNS_ALL && events(line) > SHORT_RUN_EVENTS);
         var answers = new TreeMap<String, String>();
         run.keySet().forEach(name -> answers.put(name, answer(name)));
         if (Golden.isWriting()) {

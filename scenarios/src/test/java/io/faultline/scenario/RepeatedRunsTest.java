@@ -29,10 +29,10 @@ class RepeatedRunsTest {
     @BeforeAll
     static void requireLinux() {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
     }
 
-    private static Run repeated(Scenario scenario) {
+    private static Run runRepeatedly(Scenario scenario) {
         var runs = Stream.generate(() -> Run.of(scenario, "", "")).limit(3).toList();
         assertThat(
                         runs.stream()
@@ -47,7 +47,7 @@ class RepeatedRunsTest {
     @Test
     void aThreadedTcpServerIsDeterministic() {
         var run =
-                repeated(
+                runRepeatedly(
                         InlineRuns.scenario(
                                 """
                                 programs:
@@ -67,7 +67,7 @@ class RepeatedRunsTest {
         ServerScenarios.assumeServer(ServiceKind.POSTGRES);
 
         var run =
-                repeated(
+                runRepeatedly(
                         InlineRuns.scenario(
                                 """
                                 programs:

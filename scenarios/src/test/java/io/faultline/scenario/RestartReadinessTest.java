@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import static io.faultline.scenario.InlineRuns.measured;
+import static io.faultline.scenario.InlineRuns.metricStatistic;
 import static io.faultline.scenario.InlineRuns.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,7 +73,7 @@ class RestartReadinessTest {
         var result = run(RESTORE, "healthChecks: { failures: 3 }", "nodes: [n0]");
 
         assertThat(result.trace().all(SelfStopped.class)).hasSizeGreaterThan(5);
-        assertThat(measured(result, "restore.time", Plain.COUNT)).isZero();
+        assertThat(metricStatistic(result, "restore.time", Plain.COUNT)).isZero();
     }
 
     @ParameterizedTest
@@ -82,6 +82,6 @@ class RestartReadinessTest {
         var result = run(RESTORE, "healthChecks: { " + remedy + " }", "nodes: [n0]");
 
         assertThat(result.trace().all(SelfStopped.class)).isEmpty();
-        assertThat(measured(result, "restore.time", Plain.COUNT)).isOne();
+        assertThat(metricStatistic(result, "restore.time", Plain.COUNT)).isOne();
     }
 }

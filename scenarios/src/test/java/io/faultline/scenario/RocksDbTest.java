@@ -94,7 +94,7 @@ class RocksDbTest {
     }
 
     /// For each restart, how many of the writes before it are missing.
-    private static List<Integer> losses(Run run) {
+    private static List<Integer> lostWriteCounts(Run run) {
         var losses = new ArrayList<Integer>();
         int written = 0;
         for (var line : printed(run)) {
@@ -130,8 +130,8 @@ class RocksDbTest {
                                         .formatted(fault))
                         .run()
                         .mustHold();
-        assertThat(losses(run)).hasSizeGreaterThan(15);
-        assertThat(losses(run).stream().anyMatch(count -> count > 0)).isEqualTo(loses);
+        assertThat(lostWriteCounts(run)).hasSizeGreaterThan(15);
+        assertThat(lostWriteCounts(run).stream().anyMatch(count -> count > 0)).isEqualTo(loses);
     }
 
     @ParameterizedTest
@@ -150,7 +150,7 @@ class RocksDbTest {
                         .fault("{ at: 20s, for: 1s, crash: { nodes: [app] } }")
                         .run()
                         .mustHold();
-        assertThat(losses(restarted)).containsExactly(0, 0);
+        assertThat(lostWriteCounts(restarted)).containsExactly(0, 0);
     }
 
     @Test

@@ -32,7 +32,7 @@ class RoundTripTest {
     private static final int DRAWS = VALIDATION ? 10 : 1;
     private static final int STRIDE = VALIDATION ? 1 : 12;
 
-    private static final List<String> PIECES =
+    private static final List<String> TEXT_FRAGMENTS =
             List.of(
                     "",
                     " ",
@@ -146,9 +146,9 @@ class RoundTripTest {
     @Test
     void arbitraryStringsInProgramSettingsSurviveARoundTrip() {
         var random = new Random(1);
-        var drawn = Stream.generate(() -> text(random)).limit(DRAWS * 100L);
+        var drawn = Stream.generate(() -> randomText(random)).limit(DRAWS * 100L);
         var accepted = new AtomicInteger();
-        Stream.concat(PIECES.stream(), drawn)
+        Stream.concat(TEXT_FRAGMENTS.stream(), drawn)
                 .forEach(text -> {
                     var source =
                             PROGRAMS.replace("? TEXT", "? " + quoted(text))
@@ -160,7 +160,7 @@ class RoundTripTest {
                         return; // such as a file name that leaves the directory
                     }
                     accepted.incrementAndGet();
-                    var app = again(scenario).programs().orElseThrow().whole("app");
+                    var app = roundTrip(scenario).programs().orElseThrow().resolvedSettings("app");
                     assertThat(app.arguments()).containsOnly(new Literal(text));
                     assertThat(app.properties()).isEqualTo(Map.of(text, new Literal(text)));
                 });
@@ -179,7 +179,7 @@ class RoundTripTest {
         int accepted = 0;
         for (var word : words) {
             for (int i = 0; i < DRAWS; i++) {
-                var awkward = text(random);
+                var awkward = randomText(random);
                 Scenario scenario;
                 try {
                     scenario = parse(json(tree, it -> it.equals(word) ? awkward : it));
@@ -187,7 +187,7 @@ class RoundTripTest {
                     continue;
                 }
                 accepted++;
-                again(scenario);
+                roundTrip(scenario);
             }
         }
         assertThat(accepted).isGreaterThan(5);
@@ -199,29 +199,29 @@ class RoundTripTest {
         for (int i = 0; i < all.size(); i += STRIDE) {
             var source = all.get(i);
             var scenario = parser.parse(source, Map.of());
-            again(scenario);
+            roundTrip(scenario);
             var swarm =
                     scenario.swarm().isPresent()
                             ? scenario
                             : parser.parse(source, Map.of("swarm", "{}"));
-            again(swarm.withSeed(source.name().hashCode()).drawn());
+            roundTrip(swarm.withSeed(source.name().hashCode()).drawn());
         }
     }
 
     @Test
     void theValueOfAParameterCannotBreakItsComment() {
         var source = PROGRAMS.replace("[TEXT]", "[$p]") + "params: { p: VALUE }\n";
-        PIECES.stream()
+        TEXT_FRAGMENTS.stream()
                 .filter(piece -> !piece.contains("$"))
-                .forEach(piece -> again(parse(source.replace("VALUE", quoted(piece)))));
+                .forEach(piece -> roundTrip(parse(source.replace("VALUE", quoted(piece)))));
     }
 
     @Test
     void aDollarSignInTheNameOfADirectorySurvives() throws IOException {
         folder = Files.createDirectory(folder.resolve("a$b"));
-        var scenario = again(parse(PROGRAMS));
+        var scenario = roundTrip(parse(PROGRAMS));
 
-        assertThat(parse(ScenarioPathRewriter.outOf(folder, PROGRAMS))).isEqualTo(scenario);
+        assertThat(parse(ScenarioPathRewriter.toAbsolute(folder, PROGRAMS))).isEqualTo(scenario);
     }
 
     private Scenario parse(String text) {
@@ -229,18 +229,20 @@ class RoundTripTest {
     }
 
     /// Writes a scenario, stores it as results do, and reads it again.
-    private Scenario again(Scenario scenario) {
+    private Scenario roundTrip(Scenario scenario) {
         var written = ScenarioWriter.write(scenario);
         var again = parse(written);
         assertThat(again).as(written).isEqualTo(scenario.withoutParams());
-        assertThat(ScenarioPathRewriter.outOf(folder, ScenarioPathRewriter.into(folder, written)))
+        assertThat(
+                        ScenarioPathRewriter.toAbsolute(
+                                folder, ScenarioPathRewriter.toRelative(folder, written)))
                 .isEqualTo(written);
         return again;
     }
 
-    private static String text(Random random) {
-        return random.ints(1 + random.nextInt(5), 0, PIECES.size())
-                .mapToObj(i -> PIECES.get(i) + (random.nextInt(4) == 0 ? "\n" : ""))
+    private static String randomText(Random random) {
+        return random.ints(1 + random.nextInt(5), 0, TEXT_FRAGMENTS.size())
+                .mapToObj(i -> TEXT_FRAGMENTS.get(i) + (random.nextInt(4) == 0 ? "\n" : ""))
                 .collect(Collectors.joining());
     }
 

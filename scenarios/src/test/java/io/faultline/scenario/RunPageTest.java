@@ -27,8 +27,8 @@ import java.util.Map;
 @Tag("commands")
 class RunPageTest {
 
-    private static final int NARROW = 390;
-    private static final int WIDE = 1280;
+    private static final int NARROW_WIDTH = 390;
+    private static final int WIDE_WIDTH = 1280;
 
     /// What is said at the top of the timeline of the stretch that it shows.
     private static final String RANGE = "document.querySelector('#range').textContent";
@@ -76,17 +76,17 @@ class RunPageTest {
         try (var tab = browser.open(page(scenario), width, isDark)) {
             assertThat(tab.errors()).isEmpty();
             assertThat(tab.requests()).isEmpty();
-            assertThat(tab.cutOff()).isEmpty();
-            assertThat(tab.faint()).isEmpty();
+            assertThat(tab.clippedElements()).isEmpty();
+            assertThat(tab.lowContrastTexts()).isEmpty();
             assertThat(isShown(tab, "#live")).isTrue();
         }
     }
 
     @Test
     void thePageCanBeReadWithoutScripts() throws IOException {
-        try (var tab = browser.open(page("three-regions"), NARROW, false, false)) {
+        try (var tab = browser.open(page("three-regions"), NARROW_WIDTH, false, false)) {
             assertThat(tab.errors()).isEmpty();
-            assertThat(tab.cutOff()).isEmpty();
+            assertThat(tab.clippedElements()).isEmpty();
             assertThat(isShown(tab, "#live")).isFalse();
             assertThat(isShown(tab, "#health-map")).isTrue();
             assertThat(isShown(tab, "#events")).isTrue();
@@ -95,7 +95,7 @@ class RunPageTest {
 
     @Test
     void aTimeRangeCanBeZoomedByDraggingPinchingAndKeys() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE, false)) {
+        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
             assertThat(range(tab)).startsWith("the whole run");
             tab.drag("#stage", 0.4, 0.6);
             assertThat(range(tab)).contains(" to ");
@@ -112,18 +112,18 @@ class RunPageTest {
 
     @Test
     void aFindingLeadsToItsEventsAndTheirCauses() throws IOException {
-        try (var tab = browser.open(page("failures/spinning-recovery"), WIDE, false)) {
+        try (var tab = browser.open(page("failures/spinning-recovery"), WIDE_WIDTH, false)) {
             tab.click("[data-finding=\"1\"] a");
-            assertThat(moment(tab)).contains("#1 cascade", "Evidence");
+            assertThat(momentText(tab)).contains("#1 cascade", "Evidence");
             tab.click("#moment li:nth-child(2) a");
-            assertThat(moment(tab)).contains("Causes", "entry");
+            assertThat(momentText(tab)).contains("Causes", "entry");
             assertThat(tab.errors()).isEmpty();
         }
     }
 
     @Test
     void theClusterViewAndTheTimelineCursorStayInSync() throws IOException {
-        try (var tab = browser.open(page("museum/redis-jepsen"), WIDE, false)) {
+        try (var tab = browser.open(page("museum/redis-jepsen"), WIDE_WIDTH, false)) {
             assertThat(text(tab, "#cluster .cut")).isEqualTo("connected");
             tab.click("#cluster button[aria-label=\"Go to the next change\"]");
             assertThat(text(tab, "#cluster .cut")).startsWith("split, A ✕ B");
@@ -144,7 +144,7 @@ class RunPageTest {
     /// As in a tab that a browser opens in the background.
     @Test
     void aHiddenPageIsDrawnWhenItIsShown() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE, false)) {
+        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
             tab.evaluate("document.body.hidden = true");
             range(tab);
             tab.evaluate("document.body.hidden = false");
@@ -172,7 +172,7 @@ class RunPageTest {
                         expect: { sometimes: [recovery-completed] }
                         """);
         assertThat(page.toFile()).size().isLessThan(5_000_000);
-        try (var tab = browser.open(page, WIDE, false)) {
+        try (var tab = browser.open(page, WIDE_WIDTH, false)) {
             range(tab);
             var zooms = new double[9];
             for (int i = 0; i < zooms.length; i++) {
@@ -186,20 +186,20 @@ class RunPageTest {
 
     @Test
     void arrowKeysStepBetweenEvents() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE, false)) {
+        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
             tab.evaluate("document.querySelector('#stage').focus()");
             tab.press("ArrowRight");
-            var first = moment(tab);
+            var first = momentText(tab);
             tab.press("ArrowRight");
-            assertThat(moment(tab)).isNotEmpty().isNotEqualTo(first);
+            assertThat(momentText(tab)).isNotEmpty().isNotEqualTo(first);
             tab.press("ArrowLeft");
-            assertThat(moment(tab)).isEqualTo(first);
+            assertThat(momentText(tab)).isEqualTo(first);
         }
     }
 
     @Test
     void theWholeTraceIsSearchedAndKindsCanBeHidden() throws IOException {
-        try (var tab = browser.open(page("three-regions"), WIDE, false)) {
+        try (var tab = browser.open(page("three-regions"), WIDE_WIDTH, false)) {
             tab.click("#filter");
             tab.press("P", "5", " ", "c", "r", "a", "s", "h", "e", "d");
             var hits = tab.evaluate("document.querySelector('#shown').textContent").stringValue();
@@ -234,7 +234,7 @@ class RunPageTest {
                         .formatted(evil);
         var page = write("evil", text);
 
-        try (var tab = browser.open(page, WIDE, false)) {
+        try (var tab = browser.open(page, WIDE_WIDTH, false)) {
             assertThat(tab.errors()).isEmpty();
             assertThat(tab.requests()).isEmpty();
             assertThat(tab.evaluate("document.querySelector('.lanes').textContent").stringValue())
@@ -257,7 +257,7 @@ class RunPageTest {
                 .stringValue();
     }
 
-    private static String moment(Tab tab) {
+    private static String momentText(Tab tab) {
         return tab.evaluate(
                         "new Promise(done => setTimeout(() => done("
                                 + "document.querySelector('#moment').textContent)))")

@@ -64,12 +64,12 @@ class ScenarioPathRewriterTest {
             throws IOException {
         var scenario = read(SCENARIO, project);
         var results = Files.createDirectories(project.resolve("out/first"));
-        var text = ScenarioPathRewriter.into(results, ScenarioWriter.write(scenario));
+        var text = ScenarioPathRewriter.toRelative(results, ScenarioWriter.write(scenario));
         assertThat(text)
                 .doesNotContain(project.toString())
                 .contains("/lib:", "/classes", "/client/Client.java", "/conf");
         assertThat(read(text, results)).isEqualTo(scenario);
-        assertThat(ScenarioPathRewriter.outOf(results, text))
+        assertThat(ScenarioPathRewriter.toAbsolute(results, text))
                 .isEqualTo(ScenarioWriter.write(scenario));
 
         var place = Path.of("").toAbsolutePath().relativize(project);
@@ -83,9 +83,9 @@ class ScenarioPathRewriterTest {
             throws IOException {
         var scenario = read(SCENARIO, project);
         var results = project.resolveSibling("results");
-        var text = ScenarioPathRewriter.into(results, ScenarioWriter.write(scenario));
+        var text = ScenarioPathRewriter.toRelative(results, ScenarioWriter.write(scenario));
         assertThat(read(text, other)).isEqualTo(scenario);
-        assertThat(ScenarioPathRewriter.outOf(other, text))
+        assertThat(ScenarioPathRewriter.toAbsolute(other, text))
                 .isEqualTo(ScenarioWriter.write(scenario));
     }
 
@@ -93,7 +93,8 @@ class ScenarioPathRewriterTest {
     void anUnresolvablePathIsReportedWithTheRemedy(@TempDir Path other) throws IOException {
         var results = Files.createDirectories(project.resolve("out/first"));
         var text =
-                ScenarioPathRewriter.into(results, ScenarioWriter.write(read(SCENARIO, project)));
+                ScenarioPathRewriter.toRelative(
+                        results, ScenarioWriter.write(read(SCENARIO, project)));
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> read(text.replace("/project", "/gone"), other))
                 .satisfies(e ->
@@ -111,6 +112,6 @@ class ScenarioPathRewriterTest {
     void pathsStayAbsoluteInResultsOutsideTheProject(@TempDir Path other) throws IOException {
         var scenario = read(SCENARIO, project);
         var written = ScenarioWriter.write(scenario);
-        assertThat(ScenarioPathRewriter.into(other, written)).isEqualTo(written);
+        assertThat(ScenarioPathRewriter.toRelative(other, written)).isEqualTo(written);
     }
 }

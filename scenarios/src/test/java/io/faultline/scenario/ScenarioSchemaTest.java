@@ -184,7 +184,7 @@ class ScenarioSchemaTest {
         var tree = YamlReader.read("x", yaml, problems).orElseThrow();
         assertThat(problems.sorted()).isEmpty();
         @SuppressWarnings("unchecked")
-        var json = RecordJson.text((Map<String, Object>) json(tree));
+        var json = RecordJson.toIndentedJson((Map<String, Object>) json(tree));
         return SCHEMAS.stream()
                 .limit(yaml.contains(FormerDefaults.V1.name()) ? 2 : 1)
                 .flatMap(schema -> schema.validate(json, InputFormat.JSON).stream())

@@ -70,7 +70,7 @@ public final class ServerScenarios {
 
     /// Skips the test if native programs cannot run, unless the build requires them.
     public static void assumeSupervisor() {
-        Supervisor.obstacle().ifPresent(InstalledPrograms::skip);
+        Supervisor.unsupportedReason().ifPresent(InstalledPrograms::skip);
     }
 
     /// The lines that a host has printed.

@@ -24,7 +24,7 @@ class ServicesTest {
     private static final Path PAGE = Path.of("../docs/reference/substitutes.md");
 
     /// The beginning of the part of the page that is written by hand.
-    private static final String NOT_GENERATED = "\n## Disk faults\n";
+    private static final String UNGENERATED_SECTION_START = "\n## Disk faults\n";
 
     private static Sketch scenario(String file) {
         return Sketch.of(Source.of(DIRECTORY.resolve(file)));
@@ -52,7 +52,7 @@ class ServicesTest {
         var before = Golden.read(PAGE);
         var page =
                 page(recorded.getFirst().substring(2), real, own)
-                        + before.substring(before.indexOf(NOT_GENERATED));
+                        + before.substring(before.indexOf(UNGENERATED_SECTION_START));
         if (Golden.isWriting()) {
             Golden.write(PAGE, page);
         }
@@ -76,11 +76,13 @@ class ServicesTest {
                     "| %s | %s | %s | %s |\n"
                             .formatted(
                                     parts[0].charAt(0),
-                                    request.equals("...") ? "resumes" : code(request),
-                                    code(parts[1]),
+                                    request.equals("...") ? "resumes" : markdownCode(request),
+                                    markdownCode(parts[1]),
                                     isSame
                                             ? "same"
-                                            : "**" + code(own.get(i).split("\t")[1]) + "**"));
+                                            : "**"
+                                                    + markdownCode(own.get(i).split("\t")[1])
+                                                    + "**"));
         }
         return """
         # Substitutes and real servers
@@ -97,7 +99,7 @@ class ServicesTest {
                 + rows;
     }
 
-    private static String code(String text) {
+    private static String markdownCode(String text) {
         return "`" + text.replace("|", "\\|") + "`";
     }
 
@@ -116,7 +118,7 @@ class ServicesTest {
                 .containsExactlyElementsOf(recorded.toList());
     }
 
-    private static Sketch keys(String... commands) {
+    private static Sketch keysScenario(String... commands) {
         return ServerScenarios.withSubstitute("keys.yaml", "always")
                 .with("programs.client.arguments", "['" + String.join("', '", commands) + "']");
     }
@@ -124,7 +126,7 @@ class ServicesTest {
     @Test
     void theRedisSubstituteAcknowledgesNoWriteWhileItSavesItsLastSnapshot() {
         var run =
-                keys("SET a 1", "4", "SET b 1", "12", "EXISTS a")
+                keysScenario("SET a 1", "4", "SET b 1", "12", "EXISTS a")
                         .fault("{ at: 4s, for: 6s, slow-disk: { nodes: [cache], factor: 1000 } }")
                         .fault("{ at: 4500ms, for: 8s, graceful-stop: { nodes: [cache] } }")
                         .run();
@@ -136,12 +138,12 @@ class ServicesTest {
     @Tag("quick")
     void anUnsupportedCommandMakesTheRunInconclusiveInsteadOfViolated() {
         var forbidden = "{ by: client, printed: { line: /-ERR/ }, count: 0 }";
-        var unsupported = keys("GEOADD places 1 2 x").observed(forbidden).run();
+        var unsupported = keysScenario("GEOADD places 1 2 x").observed(forbidden).run();
         assertThat(unsupported.result().verdict().exitCodeAllowingVacuous())
                 .isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(unsupported.summary())
                 .contains("GEOADD places 1 2 x", "limitation of Faultline");
-        var wrong = keys("SET a x", "INCR a").observed(forbidden).run();
+        var wrong = keysScenario("SET a x", "INCR a").observed(forbidden).run();
         assertThat(wrong.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
     }
 

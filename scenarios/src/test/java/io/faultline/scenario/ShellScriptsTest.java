@@ -23,7 +23,7 @@ class ShellScriptsTest {
 
     @BeforeAll
     static void requireShellCheck() {
-        InstalledPrograms.assume("shellcheck");
+        InstalledPrograms.assumeInstalled("shellcheck");
     }
 
     /// Commands of a scenario name the shell, so their scripts need no first line.

@@ -25,7 +25,8 @@ import javax.tools.ToolProvider;
 class SourcesTest {
 
     /// What a format writes otherwise in other locales.
-    private static final Pattern LOCAL = Pattern.compile("%[-#+0,(<\\d.$]*[dfeEgGtT]");
+    private static final Pattern LOCALE_DEPENDENT_FORMAT =
+            Pattern.compile("%[-#+0,(<\\d.$]*[dfeEgGtT]");
 
     /// Numbers are formatted by `%s`, or by a call that is given a locale; letters change case in a
     /// locale that is named.
@@ -57,7 +58,7 @@ class SourcesTest {
                     @Override
                     public Void visitLiteral(LiteralTree literal, Void unused) {
                         if (literal.getValue() instanceof String text
-                                && LOCAL.matcher(text).find()
+                                && LOCALE_DEPENDENT_FORMAT.matcher(text).find()
                                 && !isGivenALocale(getCurrentPath())) {
                             add(literal);
                         }

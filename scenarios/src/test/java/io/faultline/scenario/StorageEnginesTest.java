@@ -30,12 +30,12 @@ class StorageEnginesTest {
         private int cutsDuringCommits;
         private int recoveries;
 
-        void printed(String line) {
+        void onPrinted(String line) {
             var words = line.split(" ");
             switch (words[0]) {
                 case "committing" -> attempted = Integer.parseInt(words[1]);
                 case "committed" -> acknowledged = Integer.parseInt(words[1]);
-                case "found" -> found(Integer.parseInt(words[1]));
+                case "found" -> onRecovery(Integer.parseInt(words[1]));
                 default -> {
                     return;
                 }
@@ -43,14 +43,14 @@ class StorageEnginesTest {
             isCommitting = words[0].equals("committing");
         }
 
-        private void found(int count) {
+        private void onRecovery(int count) {
             recoveries++;
             if (count < acknowledged || count > attempted) {
                 damage.add("found %s after %s commits".formatted(count, acknowledged));
             }
         }
 
-        void crashed() {
+        void onCrash() {
             cutsDuringCommits += isCommitting ? 1 : 0;
             isCommitting = false;
         }
@@ -62,8 +62,8 @@ class StorageEnginesTest {
         var commits = new Commits();
         for (var entry : run.result().trace().stream().toList()) {
             switch (entry.what()) {
-                case Printed printed -> commits.printed(printed.line());
-                case NodeCrashed _ -> commits.crashed();
+                case Printed printed -> commits.onPrinted(printed.line());
+                case NodeCrashed _ -> commits.onCrash();
                 case UncaughtException failure -> commits.damage.add(failure.toString());
                 default -> {}
             }

@@ -27,7 +27,7 @@ record StoreClient(String name) implements Register, Queue, Lock {
             case "write" -> Entries.write(PAUSE, client::put);
             case "look" -> {
                 while (true) {
-                    Entries.look(List.of("server"), _ -> List.of(ask("list").split(" ")));
+                    Entries.look(List.of("server"), _ -> List.of(sendRequest("list").split(" ")));
                 }
             }
             case "register" -> Register.use("value", PAUSE, client);
@@ -41,7 +41,7 @@ record StoreClient(String name) implements Register, Queue, Lock {
         }
     }
 
-    private static String ask(String request) throws IOException, RefusedException {
+    private static String sendRequest(String request) throws IOException, RefusedException {
         try (var server = new Socket()) {
             try {
                 server.connect(new InetSocketAddress("server", Store.PORT), TIMEOUT);
@@ -60,7 +60,7 @@ record StoreClient(String name) implements Register, Queue, Lock {
 
     @Override
     public String read() throws IOException, RefusedException {
-        return ask("read");
+        return sendRequest("read");
     }
 
     @Override
@@ -70,12 +70,12 @@ record StoreClient(String name) implements Register, Queue, Lock {
 
     @Override
     public void put(String job) throws IOException, RefusedException {
-        ask("add " + job);
+        sendRequest("add " + job);
     }
 
     @Override
     public String take() throws IOException, RefusedException {
-        return ask("take");
+        return sendRequest("take");
     }
 
     @Override
@@ -93,7 +93,7 @@ record StoreClient(String name) implements Register, Queue, Lock {
     private static String retry(String request) throws InterruptedException {
         while (true) {
             try {
-                return ask(request);
+                return sendRequest(request);
             } catch (IOException | RefusedException e) {
                 Thread.sleep(PAUSE);
             }

@@ -37,9 +37,9 @@ class SupportedApiTest {
                                 + " new one")
                 .isEmpty();
         if (Golden.isWriting()) {
-            Golden.write(LISTING, String.join("\n", listing.extended()) + "\n");
+            Golden.write(LISTING, String.join("\n", listing.extendedListing()) + "\n");
         }
-        var unlisted = listing.extended();
+        var unlisted = listing.extendedListing();
         Golden.read(LISTING).lines().forEach(unlisted::remove);
         assertThat(unlisted)
                 .as("new signatures must be in %s; add them with -Dgolden=write", LISTING)
@@ -48,34 +48,37 @@ class SupportedApiTest {
 
     @Test
     void anUnchangedTypeIsCompatible() {
-        assertThat(new ApiListing(store()).breakingChanges()).isEmpty();
+        assertThat(new ApiListing(storeListing()).breakingChanges()).isEmpty();
     }
 
     @Test
     void aNewDefaultMethodIsCompatibleAndExtendsTheListing() {
-        var listing = new ApiListing(without("flush"));
+        var listing = new ApiListing(listingWithout("flush"));
         assertThat(listing.breakingChanges()).isEmpty();
-        assertThat(listing.extended()).containsExactlyElementsOf(store());
+        assertThat(listing.extendedListing()).containsExactlyElementsOf(storeListing());
     }
 
     @Test
     void aChangedParameterBreaksTheApiEvenAfterTheListingIsRewritten() {
-        var before = store().stream().map(line -> line.replace("flush()", "flush(long)")).toList();
-        assertThat(new ApiListing(new ApiListing(before).extended()).breakingChanges())
+        var before =
+                storeListing().stream()
+                        .map(line -> line.replace("flush()", "flush(long)"))
+                        .toList();
+        assertThat(new ApiListing(new ApiListing(before).extendedListing()).breakingChanges())
                 .containsExactly(
                         "removed or changed: " + STORE + "\tpublic default void flush(long)");
     }
 
     @Test
     void aNewAbstractMethodBreaksImplementations() {
-        assertThat(new ApiListing(without("read")).breakingChanges())
+        assertThat(new ApiListing(listingWithout("read")).breakingChanges())
                 .containsExactly(
                         "new abstract method: " + STORE + "\tpublic abstract String read(int)");
     }
 
     @Test
     void aNewAnnotationElementIsCompatibleOnlyWithADefault() {
-        var lines = new ApiListing(List.of(Label.class.getName())).extended();
+        var lines = new ApiListing(List.of(Label.class.getName())).extendedListing();
         lines.removeIf(line -> line.endsWith("()"));
         assertThat(new ApiListing(lines).breakingChanges())
                 .singleElement()
@@ -89,11 +92,11 @@ class SupportedApiTest {
                 .containsExactly("no such type: io.faultline.Gone");
     }
 
-    private static List<String> store() {
-        return new ArrayList<>(new ApiListing(List.of(STORE)).extended());
+    private static List<String> storeListing() {
+        return new ArrayList<>(new ApiListing(List.of(STORE)).extendedListing());
     }
 
-    private static List<String> without(String method) {
-        return store().stream().filter(line -> !line.contains(" " + method + "(")).toList();
+    private static List<String> listingWithout(String method) {
+        return storeListing().stream().filter(line -> !line.contains(" " + method + "(")).toList();
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// Seeds of [SwarmSoakTest] that need a rare coincidence of faults.
 class SwarmRegressionTest {
 
-    private static Trace checked(long seed) {
+    private static Trace runAndCheck(long seed) {
         var regions = SwarmSoakTest.systems().toList().get(1);
         var scenario = SwarmSoakTest.scenario(regions).withSeed(seed);
         SwarmSoakTest.check(scenario);
@@ -23,13 +23,13 @@ class SwarmRegressionTest {
 
     @Test
     void aShardThatFailsAgainDuringItsLastAttemptGetsANewCount() {
-        assertThat(checked(227).all(Escalated.class))
+        assertThat(runAndCheck(227).all(Escalated.class))
                 .contains(new Escalated(new PartitionId(7), EscalationCause.RETRIES_EXHAUSTED));
     }
 
     @Test
     void anAttemptThatEndedWhileTheCoordinatorWasPausedIsNotRestarted() {
-        var trace = checked(1793);
+        var trace = runAndCheck(1793);
 
         assertThat(trace.all(AttemptTimedOut.class))
                 .contains(new AttemptTimedOut(new PartitionId(1), 1));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 @Tag("incidents")
 class SystemsTest {
 
-    private static final boolean ALL = Boolean.getBoolean("validation");
+    private static final boolean RUNS_ALL = Boolean.getBoolean("validation");
 
     private static List<String> names() {
         return Catalogue.load().names().stream()
@@ -25,7 +25,7 @@ class SystemsTest {
     }
 
     static Stream<String> tried() {
-        return names().stream().limit(ALL ? Long.MAX_VALUE : 1);
+        return names().stream().limit(RUNS_ALL ? Long.MAX_VALUE : 1);
     }
 
     private static int exitCode(String name, Map<String, String> changes) {

@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 /// Uncaught exceptions, failed assertions, lock cycles and hangs of programs.
 class ThreadFailuresTest {
 
-    private static final int SAFETY = 1;
-    private static final int INCONCLUSIVE = 2;
-    private static final int LIVENESS = 3;
+    private static final int SAFETY_EXIT_CODE = 1;
+    private static final int INCONCLUSIVE_EXIT_CODE = 2;
+    private static final int LIVENESS_EXIT_CODE = 3;
 
     /// Does what its argument says. With `after-crash` as the second one, it does so only when it
     /// finds the file of an earlier start.
@@ -54,10 +54,10 @@ class ThreadFailuresTest {
                 case "asserting" -> new Thread(() -> check(-1)).start();
                 case "sound" -> check(1);
                 case "probing" -> probe();
-                case "monitors" -> cross(monitor(), monitor());
-                case "locks" -> cross(lock(), lock());
-                case "mixed" -> cross(monitor(), lock());
-                case "timeouts" -> cross(lockWithTimeout(), lockWithTimeout());
+                case "monitors" -> lockInOppositeOrder(monitor(), monitor());
+                case "locks" -> lockInOppositeOrder(lock(), lock());
+                case "mixed" -> lockInOppositeOrder(monitor(), lock());
+                case "timeouts" -> lockInOppositeOrder(lockWithTimeout(), lockWithTimeout());
                 case "ordered" -> contend(monitor(), lock());
                 case "latch" -> new CountDownLatch(1).await();
                 case "virtual-server" -> Thread.startVirtualThread(Service::serve).join();
@@ -121,7 +121,7 @@ class ThreadFailuresTest {
             };
         }
 
-        private static Runnable both(Consumer<Runnable> outer, Consumer<Runnable> inner) {
+        private static Runnable nestedLocking(Consumer<Runnable> outer, Consumer<Runnable> inner) {
             return () ->
                     outer.accept(() -> {
                         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
@@ -129,14 +129,14 @@ class ThreadFailuresTest {
                     });
         }
 
-        private static void cross(Consumer<Runnable> one, Consumer<Runnable> other) {
-            new Thread(both(one, other), "debit").start();
-            Thread.ofVirtual().name("credit").start(both(other, one));
+        private static void lockInOppositeOrder(Consumer<Runnable> one, Consumer<Runnable> other) {
+            new Thread(nestedLocking(one, other), "debit").start();
+            Thread.ofVirtual().name("credit").start(nestedLocking(other, one));
         }
 
         private static void contend(Consumer<Runnable> one, Consumer<Runnable> other) {
             for (int i = 0; i < 20; i++) {
-                new Thread(both(one, other)).start();
+                new Thread(nestedLocking(one, other)).start();
             }
         }
     }
@@ -193,8 +193,9 @@ class ThreadFailuresTest {
 
     @Test
     void aScenarioCanForbidUncaughtExceptions() {
-        assertThat(exitCode(afterCrash("platform").never("uncaught-exception"))).isEqualTo(SAFETY);
-        assertThat(exitCode(afterCrash("platform").never("anything"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("platform").never("uncaught-exception")))
+                .isEqualTo(SAFETY_EXIT_CODE);
+        assertThat(exitCode(afterCrash("platform").never("anything"))).isEqualTo(SAFETY_EXIT_CODE);
         assertThat(exitCode(afterCrash("caught").never("uncaught-exception"))).isZero();
     }
 
@@ -214,7 +215,7 @@ class ThreadFailuresTest {
 
     @Test
     void aFailedAssertionIsAViolation() {
-        assertThat(exitCode(afterCrash("swallowed"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("swallowed"))).isEqualTo(SAFETY_EXIT_CODE);
         assertThat(exitCode(afterCrash("sound"))).isZero();
     }
 
@@ -230,7 +231,7 @@ class ThreadFailuresTest {
     @Test
     void forbiddingFailedAssertionsIsInconclusiveWhileTheyAreDisabled() {
         assertThat(exitCode(services("asserting").never("assertion-failed")))
-                .isEqualTo(INCONCLUSIVE);
+                .isEqualTo(INCONCLUSIVE_EXIT_CODE);
     }
 
     @Test
@@ -245,7 +246,7 @@ class ThreadFailuresTest {
 
     @Test
     void aLockCycleIsAViolation() {
-        assertThat(exitCode(afterCrash("monitors"))).isEqualTo(SAFETY);
+        assertThat(exitCode(afterCrash("monitors"))).isEqualTo(SAFETY_EXIT_CODE);
         assertThat(exitCode(afterCrash("ordered"))).isZero();
     }
 
@@ -259,14 +260,14 @@ class ThreadFailuresTest {
     void aProgramWhoseThreadsCanNeverRunAgainIsNotUp() {
         var run = services("latch", "virtual-server", "sound").run();
         assertThat(programsWith(ProgramHung.class, run)).containsExactly("latch");
-        assertThat(run.result().verdict().exitCode()).isEqualTo(LIVENESS);
+        assertThat(run.result().verdict().exitCode()).isEqualTo(LIVENESS_EXIT_CODE);
         assertThat(run.summary()).contains("latch hangs: no thread can run again");
     }
 
     @Test
     void aServerThatWaitsForConnectionsAfterACrashIsUp() {
         assertThat(exitCode(afterCrash("virtual-server"))).isZero();
-        assertThat(exitCode(afterCrash("latch"))).isEqualTo(LIVENESS);
+        assertThat(exitCode(afterCrash("latch"))).isEqualTo(LIVENESS_EXIT_CODE);
     }
 
     @Test

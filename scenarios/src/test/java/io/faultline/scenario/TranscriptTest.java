@@ -47,10 +47,10 @@ class TranscriptTest {
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
     /// A command in a block of its own, up to its comment.
-    private static final Pattern PLAIN = Pattern.compile("(?m)^\\./faultline ([^#\\n]+)");
+    private static final Pattern PLAIN_COMMAND = Pattern.compile("(?m)^\\./faultline ([^#\\n]+)");
 
     /// Every block counts, lest the end of one is taken for the beginning of another.
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
 
     private static final Pattern SEEDS = Pattern.compile("(?<=--seeds 1\\.\\.)\\d+");
     private static final Pattern REPEAT = Pattern.compile("(?<=--repeat )\\d+");
@@ -65,7 +65,7 @@ class TranscriptTest {
                     "docs/guide/tutorial.md");
 
     /// Stands before the pages whose commands show what they print.
-    private static final String SHOWN = "shown:";
+    private static final String TRANSCRIPT_PREFIX = "shown:";
 
     @TempDir private static Path folder;
 
@@ -75,7 +75,7 @@ class TranscriptTest {
         run(
                 TRANSCRIPTS.stream()
                         .sorted()
-                        .map(name -> SHOWN + ROOT.resolve(name).toAbsolutePath())
+                        .map(name -> TRANSCRIPT_PREFIX + ROOT.resolve(name).toAbsolutePath())
                         .toList());
     }
 
@@ -90,7 +90,7 @@ class TranscriptTest {
                                 "--add-exports",
                                 "java.base/jdk.internal.vm=ALL-UNNAMED",
                                 "-cp",
-                                absolute(System.getProperty("java.class.path")),
+                                absoluteClassPath(System.getProperty("java.class.path")),
                                 Pages.class.getName()));
         command.addAll(pages);
         var program =
@@ -134,18 +134,20 @@ class TranscriptTest {
         var pages =
                 DocumentationTest.pages().stream()
                         .filter(page ->
-                                !needsOtherJars(page) && !plain(Golden.read(page)).isEmpty())
+                                !needsOtherJars(page)
+                                        && !plainCommands(Golden.read(page)).isEmpty())
                         .map(page -> page.toAbsolutePath().toString())
                         .toList();
         assertThat(pages).hasSizeGreaterThan(5);
         run(pages);
     }
 
-    private static List<String> plain(String page) {
-        return BLOCK.matcher(page)
+    private static List<String> plainCommands(String page) {
+        return CODE_BLOCK
+                .matcher(page)
                 .results()
                 .filter(block -> block.group(1).isEmpty())
-                .flatMap(block -> PLAIN.matcher(block.group(2)).results())
+                .flatMap(block -> PLAIN_COMMAND.matcher(block.group(2)).results())
                 .map(command -> SEEDS.matcher(command.group(1).strip()).replaceAll("2"))
                 .map(command -> REPEAT.matcher(command).replaceAll("1"))
                 .map(command -> command.startsWith("estimate") ? command + " --runs 20" : command)
@@ -160,7 +162,7 @@ class TranscriptTest {
                 .toArray(String[]::new);
     }
 
-    private static String absolute(String classPath) {
+    private static String absoluteClassPath(String classPath) {
         return String.join(
                 File.pathSeparator,
                 List.of(classPath.split(File.pathSeparator)).stream()
@@ -178,14 +180,14 @@ class TranscriptTest {
             for (var name : pages) {
                 System.out.println(name);
                 clear(Path.of(""));
-                var file = Path.of(name.replaceFirst("^" + SHOWN, ""));
+                var file = Path.of(name.replaceFirst("^" + TRANSCRIPT_PREFIX, ""));
                 var page = Golden.read(file);
                 // The plain commands of a page may need the files of its transcript.
                 var transcript =
                         TRANSCRIPTS.stream().anyMatch(it -> file.endsWith("../" + it))
                                 ? Transcript.of(page)
                                 : page;
-                if (name.startsWith(SHOWN)) {
+                if (name.startsWith(TRANSCRIPT_PREFIX)) {
                     Golden.write(ROOT.resolve(file.getFileName()), transcript);
                 } else {
                     PlainCommands.run(page);
@@ -209,7 +211,7 @@ class TranscriptTest {
     private static final class PlainCommands {
 
         /// From here on an exit code is no verdict.
-        private static final int LEAST_ERROR = 64;
+        private static final int MIN_ERROR_EXIT_CODE = 64;
 
         static void run(String page) throws IOException {
             var scenario = SCENARIO.matcher(page);
@@ -217,13 +219,13 @@ class TranscriptTest {
                 Files.writeString(Path.of("YOUR-FILE.yaml"), scenario.group(1));
             }
             var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-            for (var command : plain(page)) {
+            for (var command : plainCommands(page)) {
                 var words = words(command);
                 if (words[0].equals("open")) { // no browser here; but there must be a page
                     if (!Files.exists(Path.of(words.length == 1 ? "out" : words[1]))) {
                         throw new IllegalStateException(command + ": there is no such page");
                     }
-                } else if (Main.run(out, out, words) >= LEAST_ERROR) {
+                } else if (Main.run(out, out, words) >= MIN_ERROR_EXIT_CODE) {
                     throw new IllegalStateException(command + " does not work");
                 }
             }

@@ -28,7 +28,8 @@ class UnnecessaryFailureTest {
             """;
 
     private static final String PAUSE = "{ during: 1s..2s, pause: { nodes: [n1] } }";
-    private static final String NAMED = "expect: { always: [no-unnecessary-failure] }";
+    private static final String EXPLICIT_EXPECTATION =
+            "expect: { always: [no-unnecessary-failure] }";
 
     @ParameterizedTest
     @ValueSource(
@@ -38,7 +39,7 @@ class UnnecessaryFailureTest {
                 "{ during: 1s..2s, isolation: { nodes: [n1] } }"
             })
     void aShardThatReturnsByItselfBeforeRecoveryEndsIsAnUnnecessaryFailure(String stall) {
-        var result = run(SYSTEM.formatted(stall) + NAMED);
+        var result = run(SYSTEM.formatted(stall) + EXPLICIT_EXPECTATION);
 
         assertThat(count(result, "unnecessary.failures")).isOne();
         assertThat(count(result, "false.failures")).isZero();
@@ -60,7 +61,7 @@ class UnnecessaryFailureTest {
                 "{ at: 1s, crash: { nodes: [n1] } }"
             })
     void aShardThatReturnsInTimeOrNeedsRecoveryIsNotAnUnnecessaryFailure(String fault) {
-        var result = run(SYSTEM.formatted(fault) + NAMED);
+        var result = run(SYSTEM.formatted(fault) + EXPLICIT_EXPECTATION);
 
         assertThat(count(result, "unnecessary.failures")).isZero();
         assertThat(result.verdict().exitCode()).isZero();
@@ -76,7 +77,7 @@ class UnnecessaryFailureTest {
                                         .replace(
                                                 "protocol:",
                                                 "protocol:\n  recovery: { maxConcurrent: 1 }")
-                                + NAMED);
+                                + EXPLICIT_EXPECTATION);
 
         assertThat(count(result, "failures")).isEqualTo(2);
         assertThat(count(result, "unnecessary.failures")).isZero();
@@ -89,7 +90,10 @@ class UnnecessaryFailureTest {
 
         assertThat(count(result, "unnecessary.failures")).isOne();
         assertThat(result.verdict().exitCode()).isZero();
-        assertThat(run(SYSTEM.formatted(PAUSE) + NAMED.replace("always", "breaks")).verdict())
+        assertThat(
+                        run(SYSTEM.formatted(PAUSE)
+                                        + EXPLICIT_EXPECTATION.replace("always", "breaks"))
+                                .verdict())
                 .satisfies(verdict -> assertThat(verdict.exitCode()).isZero());
     }
 

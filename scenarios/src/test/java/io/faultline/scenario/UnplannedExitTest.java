@@ -23,13 +23,13 @@ class UnplannedExitTest {
                 "");
     }
 
-    private static Run failing(String expect) {
+    private static Run runFailingProgram(String expect) {
         return run("sleep 1000, 'ERROR the database is gone', bye, exit 3", PAUSE, expect);
     }
 
     @Test
     void anExitWithAnErrorIsAFindingThatQuotesTheErrorAndNotTheLastLine() {
-        var run = failing("never: [uncaught-exception]");
+        var run = runFailingProgram("never: [uncaught-exception]");
 
         assertThat(run.held()).isTrue();
         assertThat(run.summary())
@@ -48,12 +48,12 @@ class UnplannedExitTest {
         "'never: [anything], observed: [{ program-exited: { code: 3 } }]', 0"
     })
     void aScenarioCanForbidOrAcceptAnUnplannedExit(String expect, int exitCode) {
-        assertThat(failing(expect).result().verdict().exitCode()).isEqualTo(exitCode);
+        assertThat(runFailingProgram(expect).result().verdict().exitCode()).isEqualTo(exitCode);
     }
 
     @Test
     void aToleratedExitIsStillInTheSummary() {
-        assertThat(failing("tolerates: [unplanned-exit]").summary())
+        assertThat(runFailingProgram("tolerates: [unplanned-exit]").summary())
                 .contains("note  unplanned exit: at 1.000s: app exited with code 3");
     }
 
@@ -87,7 +87,7 @@ class UnplannedExitTest {
     @CsvSource({"2, 1", "0, 0"})
     void aWorkerThatItsParentRestartsIsUnplannedButAProbeIsNot(int lifetime, int exitCode) {
         ServerScenarios.assumeSupervisor();
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
 
         var result =
                 InlineRuns.run(

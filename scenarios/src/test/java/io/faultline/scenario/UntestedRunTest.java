@@ -53,13 +53,13 @@ class UntestedRunTest {
 
     @Test
     void lintNamesAProgramThatIsDueAfterTheEnd() {
-        assertThat(LintRule.checkAll(written(withChecker("6s"))))
+        assertThat(LintRule.checkAll(parse(withChecker("6s"))))
                 .extracting(Contradiction::consequence)
                 .containsExactly("checker never starts");
-        assertThat(LintRule.checkAll(written(withChecker("3s")))).isEmpty();
+        assertThat(LintRule.checkAll(parse(withChecker("3s")))).isEmpty();
     }
 
-    private static ParsedScenario written(Sketch sketch) {
+    private static ParsedScenario parse(Sketch sketch) {
         return new ScenarioParser(Judge.VOCABULARY)
                 .read(new Source("late.yaml", sketch.toYaml()), Map.of());
     }
@@ -95,7 +95,7 @@ class UntestedRunTest {
                 .doesNotContain("\u001b", "\u0007");
     }
 
-    private static Run afterLine(String line, String more) {
+    private static Run runWithKillAfterLine(String line, String more) {
         return server().fault(
                         "{ after: { printed: { line: /%s/ }%s, for: 1s, kill: { nodes: [server] } }"
                                 .formatted(line, more))
@@ -104,19 +104,23 @@ class UntestedRunTest {
 
     @Test
     void aFaultFiresOnALineThatIsPrintedAfterReadingTheClock() {
-        assertThat(afterLine("stored order", " }").result().trace().all(FaultTookEffect.class))
+        assertThat(
+                        runWithKillAfterLine("stored order", " }")
+                                .result()
+                                .trace()
+                                .all(FaultTookEffect.class))
                 .hasSize(1);
     }
 
     @Test
     void aFaultThatNeverFiresSaysWhy() {
-        assertThat(afterLine("shipped", " }").summary())
+        assertThat(runWithKillAfterLine("shipped", " }").summary())
                 .contains(
                         "fault 0 (kill) never fired: printed {line: /shipped/} was never observed");
-        assertThat(afterLine("stored", " }, within: 2s..4s").summary())
+        assertThat(runWithKillAfterLine("stored", " }, within: 2s..4s").summary())
                 .contains(
                         "was observed only outside its window, 2.000s to 4.000s (first at 1.000s");
-        assertThat(afterLine("stored", ", delay: 10s }").summary())
+        assertThat(runWithKillAfterLine("stored", ", delay: 10s }").summary())
                 .contains("its delay and jitter moved it past its window");
     }
 

@@ -92,7 +92,7 @@ class UserIndependenceTest {
 
     @Test
     void pythonFindsBytecodeWhetherOrNotItHasRunOutside() throws IOException {
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
         var module = write("project/node_modules/dep.py", "X = 1\n", "rw-r--r--");
         write(
                 "project/app.py",
@@ -115,7 +115,7 @@ class UserIndependenceTest {
 
     @Test
     void pythonRunsTheSourceThatTheHostHasNow() throws IOException {
-        InstalledPrograms.assume("python3");
+        InstalledPrograms.assumeInstalled("python3");
         write("project/own.py", "print('first')\n", "rw-r--r--");
         write("project/broken.py", "def\n", "rw-r--r--");
 

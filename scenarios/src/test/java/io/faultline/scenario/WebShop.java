@@ -44,12 +44,12 @@ final class WebShop {
         var address = new InetSocketAddress(8080);
         var server =
                 arguments.length > 1
-                        ? secure(address, arguments[1])
+                        ? httpsServer(address, arguments[1])
                         : HttpServer.create(address, 0);
         server.createContext(
                 "/",
                 exchange -> {
-                    var response = shop.answer(exchange);
+                    var response = shop.respond(exchange);
                     exchange.getResponseHeaders().set("Location", response.location);
                     exchange.sendResponseHeaders(response.status, 0);
                     exchange.getResponseBody()
@@ -59,7 +59,7 @@ final class WebShop {
         server.start();
     }
 
-    private static HttpServer secure(InetSocketAddress address, String keys)
+    private static HttpServer httpsServer(InetSocketAddress address, String keys)
             throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance("PKCS12");
         store.load(
@@ -73,7 +73,7 @@ final class WebShop {
         return server;
     }
 
-    private Response answer(HttpExchange exchange) throws IOException {
+    private Response respond(HttpExchange exchange) throws IOException {
         var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         var path = exchange.getRequestURI().getPath().split("/");
         return switch (exchange.getRequestMethod() + " " + path[1]) {

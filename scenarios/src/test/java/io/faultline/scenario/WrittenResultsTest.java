@@ -35,9 +35,9 @@ import java.util.zip.GZIPInputStream;
 @Tag("compatibility")
 class WrittenResultsTest {
 
-    private static final Path WRITTEN = Path.of("src/test/resources/written.txt");
+    private static final Path HASHES_FILE = Path.of("src/test/resources/written.txt");
     private static final Path RELEASED = Path.of("src/test/resources/released");
-    private static final int EVERY =
+    private static final int SAMPLING_STRIDE =
             Integer.getInteger(
                     "written", Boolean.getBoolean("validation") || Golden.isWriting() ? 1 : 40);
 
@@ -46,28 +46,30 @@ class WrittenResultsTest {
     @Test
     void theOutputOfEachScenarioMatchesItsGoldenHashes() throws IOException {
         var sources = new ArrayList<>(sources().entrySet());
-        var some = sources.stream().filter(it -> sources.indexOf(it) % EVERY == 0).toList();
+        var some =
+                sources.stream().filter(it -> sources.indexOf(it) % SAMPLING_STRIDE == 0).toList();
         var now = new TreeMap<String, String>();
         some.parallelStream()
-                .map(it -> it.getKey() + " " + written(it.getKey(), it.getValue()))
+                .map(it -> it.getKey() + " " + outputHashes(it.getKey(), it.getValue()))
                 .toList()
                 .forEach(line -> now.put(line.substring(0, line.indexOf(' ')), line));
 
         var kept = new TreeMap<String, String>();
-        if (Files.exists(WRITTEN)) {
-            Files.readAllLines(WRITTEN)
+        if (Files.exists(HASHES_FILE)) {
+            Files.readAllLines(HASHES_FILE)
                     .forEach(line -> kept.put(line.substring(0, line.indexOf(' ')), line));
         }
         if (Golden.isWriting()) {
             kept.putAll(now);
             kept.keySet().retainAll(sources().keySet());
-            Golden.write(WRITTEN, String.join("\n", kept.values()) + "\n");
+            Golden.write(HASHES_FILE, String.join("\n", kept.values()) + "\n");
         }
 
         assertThat(
                         now.entrySet().stream()
                                 .map(it ->
-                                        changed(kept.getOrDefault(it.getKey(), ""), it.getValue()))
+                                        describeChange(
+                                                kept.getOrDefault(it.getKey(), ""), it.getValue()))
                                 .filter(it -> !it.isEmpty()))
                 .isEmpty();
     }
@@ -80,7 +82,7 @@ class WrittenResultsTest {
     }
 
     /// The name of a scenario and what is not the same any more; nothing if all is.
-    private static String changed(String before, String now) {
+    private static String describeChange(String before, String now) {
         var then = before.split(" ");
         var today = now.split(" ");
         var changed = new ArrayList<String>();
@@ -105,7 +107,7 @@ class WrittenResultsTest {
     }
 
     /// Hashes of all that is written of a run, in the order of [#columns].
-    private String written(String name, Source source) {
+    private String outputHashes(String name, Source source) {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of()).drawn();
         var result = Run.of(scenario, "replay", "test").result();
         var hashes = new ArrayList<String>();
@@ -134,16 +136,16 @@ class WrittenResultsTest {
             try (var files = Files.list(written)) {
                 return hash(
                         files.sorted()
-                                .map(this::hashOfOne)
+                                .map(this::normalisedFileHash)
                                 .collect(Collectors.joining())
                                 .getBytes(StandardCharsets.UTF_8));
             }
         }
-        return hashOfOne(written);
+        return normalisedFileHash(written);
     }
 
     /// Of a file, unpacked, wherever the results and this project are, and whichever commit it is.
-    private String hashOfOne(Path file) {
+    private String normalisedFileHash(Path file) {
         try (var stream = Files.newInputStream(file);
                 var content =
                         file.toString().endsWith(".gz") ? new GZIPInputStream(stream) : stream) {

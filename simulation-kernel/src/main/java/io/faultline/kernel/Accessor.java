@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 public final class Accessor {
 
     /// The number of reflective reads before a lambda is generated.
-    static final int OFTEN = 1000;
+    static final int LAMBDA_THRESHOLD = 1000;
 
-    private static final ClassValue<List<Accessor>> OF_RECORD =
+    private static final ClassValue<List<Accessor>> ACCESSORS_BY_RECORD =
             new ClassValue<>() {
                 @Override
                 protected List<Accessor> computeValue(Class<?> type) {
@@ -34,20 +34,20 @@ public final class Accessor {
 
     private final String name;
     private final Method method;
-    private final Integer usual; // null without @Usually
+    private final Integer usualValue; // null without @Usually
     private final boolean isNumber;
 
     // A benign race: the lambdas are stateless, so a thread may see them late or not at all.
-    private Function<Object, Object> valueCode;
-    private ToLongFunction<Object> numberCode;
-    private int reads;
+    private Function<Object, Object> valueGetter;
+    private ToLongFunction<Object> numberGetter;
+    private int reflectiveReads;
 
     private Accessor(RecordComponent component) {
         name = component.getName();
         method = component.getAccessor();
         isNumber = component.getType() == long.class || component.getType() == int.class;
         var usually = component.getAnnotation(Usually.class);
-        usual = usually == null ? null : usually.value();
+        usualValue = usually == null ? null : usually.value();
         if (!method.trySetAccessible()) {
             var type = component.getDeclaringRecord();
             var kernel = Accessor.class.getModule();
@@ -66,7 +66,7 @@ public final class Accessor {
     /// @throws IllegalArgumentException if the class is not a record, or its module is not open to
     ///   the kernel
     public static List<Accessor> of(Class<?> type) {
-        return OF_RECORD.get(type);
+        return ACCESSORS_BY_RECORD.get(type);
     }
 
     /// The name of the component.
@@ -81,36 +81,38 @@ public final class Accessor {
 
     /// Whether the component is annotated with [Usually].
     public boolean hasUsual() {
-        return usual != null;
+        return usualValue != null;
     }
 
     /// Whether a value equals the component's [Usually] value.
     public boolean isUsual(Object value) {
-        return usual != null && usual.equals(value);
+        return usualValue != null && usualValue.equals(value);
     }
 
     /// Reads the component of a record.
     public Object value(Object record) {
-        var code = valueCode;
+        var code = valueGetter;
         if (code != null) {
             return code.apply(record);
         }
-        return isNumber && numberCode != null ? boxed(number(record)) : reflect(record);
+        return isNumber && numberGetter != null ? boxed(number(record)) : readReflectively(record);
     }
 
     /// Reads the component without boxing; only for a component that [is a number][#isNumber].
     public long number(Object record) {
-        var code = numberCode;
-        return code == null ? ((Number) reflect(record)).longValue() : code.applyAsLong(record);
+        var code = numberGetter;
+        return code == null
+                ? ((Number) readReflectively(record)).longValue()
+                : code.applyAsLong(record);
     }
 
     private Object boxed(long number) {
         return method.getReturnType() == int.class ? (Object) (int) number : (Object) number;
     }
 
-    private Object reflect(Object record) {
-        if (++reads == OFTEN) {
-            makeCode();
+    private Object readReflectively(Object record) {
+        if (++reflectiveReads == LAMBDA_THRESHOLD) {
+            generateGetter();
         }
         try {
             return method.invoke(record);
@@ -128,7 +130,7 @@ public final class Accessor {
     /// Generates the lambda. This fails for a record in another module or class loader, which is
     /// then still read by reflection.
     @SuppressWarnings("unchecked") // the code is made for these types
-    private void makeCode() {
+    private void generateGetter() {
         try {
             var lookup =
                     MethodHandles.privateLookupIn(
@@ -147,9 +149,9 @@ public final class Accessor {
                                     : handle.type().wrap());
             var code = site.getTarget().invoke();
             if (isNumber) {
-                numberCode = (ToLongFunction<Object>) code;
+                numberGetter = (ToLongFunction<Object>) code;
             } else {
-                valueCode = (Function<Object, Object>) code;
+                valueGetter = (Function<Object, Object>) code;
             }
         } catch (Error e) {
             throw e;

@@ -8,7 +8,7 @@ package io.faultline.kernel;
 /// as an ordinary call: it posts nothing and does not block, inside or outside a run.
 public final class Answer {
 
-    private static final ThreadLocal<Answer> OF_THREAD = ThreadLocal.withInitial(Answer::new);
+    private static final ThreadLocal<Answer> PER_THREAD = ThreadLocal.withInitial(Answer::new);
 
     private int depth;
 
@@ -16,16 +16,16 @@ public final class Answer {
 
     /// Enters such a method; calls may nest.
     public static void begin() {
-        OF_THREAD.get().depth++;
+        PER_THREAD.get().depth++;
     }
 
     /// Leaves the innermost such method.
     public static void end() {
-        OF_THREAD.get().depth--;
+        PER_THREAD.get().depth--;
     }
 
     /// Whether the calling thread is inside such a method.
     public static boolean isBeingGiven() {
-        return OF_THREAD.get().depth > 0;
+        return PER_THREAD.get().depth > 0;
     }
 }

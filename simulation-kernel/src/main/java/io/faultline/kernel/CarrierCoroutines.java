@@ -20,31 +20,31 @@ import java.util.function.Supplier;
 /// the event loop back as soon as it is free, and runs the tasks of other threads while it waits.
 final class CarrierCoroutines implements Coroutines, ResidentThread {
 
-    private final Duration patience;
+    private final Duration watchdogInterval;
 
     /// The only thread that may run now; null between two runs.
-    private volatile Thread turn;
+    private volatile Thread activeThread;
 
     /// The thread that runs the event loop; all other threads are held by pinned coroutines.
-    private Thread driver;
+    private Thread driverThread;
 
     /// Runs the event loop, and returns the action with which its thread gives up its turn.
-    private Supplier<Runnable> driving;
+    private Supplier<Runnable> eventLoop;
 
     /// Null while it has no users.
-    private volatile Thread resident;
+    private volatile Thread residentThread;
 
-    private int users;
+    private int residentUserCount;
 
     /// Whether the resident thread is neither the driver nor held by a coroutine.
     private boolean isResidentIdle;
 
     /// What the resident thread does with its next turn, if not null.
-    private Runnable task;
+    private Runnable pendingResidentTask;
 
-    /// @param patience the real time after which a run is reported as slow
-    CarrierCoroutines(Duration patience) {
-        this.patience = patience;
+    /// @param watchdogInterval the real time after which a run is reported as slow
+    CarrierCoroutines(Duration watchdogInterval) {
+        this.watchdogInterval = watchdogInterval;
     }
 
     /// Unwinds a former driver thread once its pinned coroutine has released it.
@@ -58,55 +58,55 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
     }
 
     @Override
-    public Coroutine make(Runnable code) {
+    public Coroutine create(Runnable code) {
         return new PinnableCoroutine(code, this);
     }
 
     @Override
-    public <T> T drive(Supplier<T> driver, Runnable whenSlow) {
+    public <T> T runEventLoop(Supplier<T> driver, Runnable whenSlow) {
         var result = new CompletableFuture<T>();
         var lastDriver = new CompletableFuture<Thread>();
-        driving =
+        eventLoop =
                 () -> {
                     try {
                         result.complete(driver.get());
                     } catch (Replaced e) {
-                        return () -> pass(this.driver);
+                        return () -> passControl(this.driverThread);
                     } catch (Throwable e) {
                         result.completeExceptionally(e);
                     }
                     return () -> {
-                        turn = null;
+                        activeThread = null;
                         lastDriver.complete(Thread.currentThread());
                     };
                 };
         if (isResidentIdle) {
             isResidentIdle = false;
-            this.driver = resident;
-            pass(resident);
+            this.driverThread = residentThread;
+            passControl(residentThread);
         } else {
-            begin();
+            startDriverThread();
         }
-        var last = WatchdogWait.await(lastDriver, patience, whenSlow);
-        if (last != resident) {
+        var last = WatchdogWait.await(lastDriver, watchdogInterval, whenSlow);
+        if (last != residentThread) {
             awaitEnd(last);
         }
-        return WatchdogWait.await(result, patience, whenSlow);
+        return WatchdogWait.await(result, watchdogInterval, whenSlow);
     }
 
     @Override
     public void beforeResume() {
         if (isResidentIdle) {
             isResidentIdle = false;
-            driver = resident;
+            driverThread = residentThread;
             throw new Replaced();
         }
     }
 
     @Override
     public ResidentThread acquireResidentThread() {
-        if (users++ == 0) {
-            resident = Thread.currentThread();
+        if (residentUserCount++ == 0) {
+            residentThread = Thread.currentThread();
         }
         return this;
     }
@@ -114,30 +114,30 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
     @Override
     public void run(Runnable work) {
         var me = Thread.currentThread();
-        var before = turn;
-        if (me == resident) {
+        var before = activeThread;
+        if (me == residentThread) {
             work.run();
         } else if (before == null || before == me) {
             var outcome = new FutureTask<>(work, null);
-            task =
+            pendingResidentTask =
                     () -> {
                         outcome.run();
-                        pass(me);
+                        passControl(me);
                     };
-            pass(resident);
-            await(me);
-            turn = before;
-            WatchdogWait.await(outcome, patience, () -> {});
+            passControl(residentThread);
+            awaitTurn(me);
+            activeThread = before;
+            WatchdogWait.await(outcome, watchdogInterval, () -> {});
         }
     }
 
     @Override
     public void release() {
-        if (--users > 0) {
+        if (--residentUserCount > 0) {
             return;
         }
-        var former = resident;
-        resident = null;
+        var former = residentThread;
+        residentThread = null;
         if (isResidentIdle) {
             isResidentIdle = false;
             LockSupport.unpark(former);
@@ -156,47 +156,47 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
         }
     }
 
-    private void begin() {
+    private void startDriverThread() {
         // A thread keeps its task, and the JVM keeps the thread for some time after it has ended.
-        var body = new AtomicReference<Runnable>(this::carry);
-        driver = new Thread(null, () -> body.getAndSet(null).run(), "simulation", 0, false);
-        driver.setDaemon(true);
-        turn = driver;
-        driver.start();
+        var body = new AtomicReference<Runnable>(this::runCarrier);
+        driverThread = new Thread(null, () -> body.getAndSet(null).run(), "simulation", 0, false);
+        driverThread.setDaemon(true);
+        activeThread = driverThread;
+        driverThread.start();
     }
 
-    private void pass(Thread to) {
-        turn = to;
+    private void passControl(Thread to) {
+        activeThread = to;
         LockSupport.unpark(to);
     }
 
-    private void carry() {
+    private void runCarrier() {
         var me = Thread.currentThread();
         boolean stays;
         do {
-            var handOver = driving.get();
-            stays = resident == me;
+            var handOver = eventLoop.get();
+            stays = residentThread == me;
             isResidentIdle |= stays;
             handOver.run();
-        } while (stays && await(me, () -> resident == me));
+        } while (stays && awaitTurn(me, () -> residentThread == me));
     }
 
-    private void await(Thread me) {
-        await(me, () -> true);
+    private void awaitTurn(Thread me) {
+        awaitTurn(me, () -> true);
     }
 
     /// Waits for the thread's own turn, and runs any tasks meanwhile.
     ///
     /// @return false if it is no longer needed
-    private boolean await(Thread me, BooleanSupplier isNeeded) {
+    private boolean awaitTurn(Thread me, BooleanSupplier isNeeded) {
         while (isNeeded.getAsBoolean()) {
-            if (turn != me) {
+            if (activeThread != me) {
                 LockSupport.park(this);
-            } else if (task == null) {
+            } else if (pendingResidentTask == null) {
                 return true;
             } else {
-                var next = task;
-                task = null;
+                var next = pendingResidentTask;
+                pendingResidentTask = null;
                 next.run();
             }
         }
@@ -204,28 +204,28 @@ final class CarrierCoroutines implements Coroutines, ResidentThread {
     }
 
     /// Hands control to the thread of a pinned coroutine until that blocks again or finishes.
-    void lend(Thread keeper) {
+    void resumePinned(Thread keeper) {
         var me = Thread.currentThread();
-        pass(keeper);
-        await(me);
+        passControl(keeper);
+        awaitTurn(me);
     }
 
-    /// Parks the calling thread with its pinned coroutine until [#lend] resumes it.
-    void keep() {
+    /// Parks the calling thread with its pinned coroutine until [#resumePinned] resumes it.
+    void parkPinned() {
         var me = Thread.currentThread();
-        if (driver == me) {
-            begin();
+        if (driverThread == me) {
+            startDriverThread();
         } else {
-            pass(driver);
+            passControl(driverThread);
         }
-        await(me);
+        awaitTurn(me);
     }
 
     /// Called after a coroutine has yielded or finished on the calling thread.
     ///
     /// @throws Replaced if the thread is no longer the driver
-    void left() {
-        if (driver != Thread.currentThread()) {
+    void onCoroutineLeft() {
+        if (driverThread != Thread.currentThread()) {
             throw new Replaced();
         }
     }

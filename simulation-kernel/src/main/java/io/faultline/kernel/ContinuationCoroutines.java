@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 final class ContinuationCoroutines implements Coroutines {
 
     @Override
-    public Coroutine make(Runnable code) {
+    public Coroutine create(Runnable code) {
         return new ContinuationCoroutine(code);
     }
 
     @Override
-    public <T> T drive(Supplier<T> driver, Runnable whenSlow) {
+    public <T> T runEventLoop(Supplier<T> driver, Runnable whenSlow) {
         return driver.get();
     }
 }

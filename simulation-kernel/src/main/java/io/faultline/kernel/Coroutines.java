@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 interface Coroutines {
 
     /// Creates an unstarted coroutine.
-    Coroutine make(Runnable code);
+    Coroutine create(Runnable code);
 
     /// Runs the event loop, and returns its result or rethrows its exception.
     ///
     /// @param whenSlow called periodically if the loop takes long; may throw, which abandons the
     ///   wait without stopping the loop
-    <T> T drive(Supplier<T> driver, Runnable whenSlow);
+    <T> T runEventLoop(Supplier<T> driver, Runnable whenSlow);
 
     /// Called by the event loop before it resumes a coroutine. It may move the loop to another
     /// thread, which enters it from the beginning.

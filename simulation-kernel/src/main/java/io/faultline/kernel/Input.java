@@ -29,7 +29,7 @@ public final class Input<T> {
     public record Received<T>(SimTime time, T value) {}
 
     private final Consumer<? super T> receiver;
-    private final Queue<T> sent = new ConcurrentLinkedQueue<>();
+    private final Queue<T> pendingValues = new ConcurrentLinkedQueue<>();
     private final List<Received<T>> received = new ArrayList<>();
 
     /// @param receiver handles each value; runs as in [Simulation#within], so its calls of entities
@@ -40,7 +40,7 @@ public final class Input<T> {
 
     /// Hands a value to the run. May be called from any thread; returns at once.
     public void send(T value) {
-        sent.add(value);
+        pendingValues.add(value);
     }
 
     /// The values delivered so far. Call only when the run has ended or is paused.
@@ -69,7 +69,7 @@ public final class Input<T> {
 
     /// Delivers all queued values to the simulation.
     void deliver(Simulation simulation) {
-        for (var value = sent.poll(); value != null; value = sent.poll()) {
+        for (var value = pendingValues.poll(); value != null; value = pendingValues.poll()) {
             receive(simulation, value);
         }
     }

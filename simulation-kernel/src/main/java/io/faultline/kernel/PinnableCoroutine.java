@@ -5,14 +5,14 @@ package io.faultline.kernel;
 /// [CarrierCoroutines] continues the run on another thread.
 final class PinnableCoroutine implements Coroutine {
 
-    private final ContinuationCoroutine code;
+    private final ContinuationCoroutine delegate;
     private final CarrierCoroutines carriers;
 
     /// The thread that the coroutine is mounted on; null while it is unmounted.
     private volatile Thread thread;
 
-    PinnableCoroutine(Runnable code, CarrierCoroutines carriers) {
-        this.code = new ContinuationCoroutine(code);
+    PinnableCoroutine(Runnable delegate, CarrierCoroutines carriers) {
+        this.delegate = new ContinuationCoroutine(delegate);
         this.carriers = carriers;
     }
 
@@ -20,31 +20,31 @@ final class PinnableCoroutine implements Coroutine {
     @SuppressWarnings("PMD.UnusedAssignment") // Other threads read it in between.
     public void resume() {
         if (thread != null) {
-            carriers.lend(thread);
+            carriers.resumePinned(thread);
             return;
         }
         thread = Thread.currentThread();
         try {
-            code.resume();
+            delegate.resume();
         } finally {
             thread = null;
         }
-        carriers.left();
+        carriers.onCoroutineLeft();
     }
 
     @Override
     public void suspend() {
-        code.suspend();
+        delegate.suspend();
     }
 
     @Override
     public void suspendOnThread() {
-        carriers.keep();
+        carriers.parkPinned();
     }
 
     @Override
     public StackTraceElement[] stackTrace() {
         var on = thread;
-        return on == null ? code.stackTrace() : on.getStackTrace();
+        return on == null ? delegate.stackTrace() : on.getStackTrace();
     }
 }

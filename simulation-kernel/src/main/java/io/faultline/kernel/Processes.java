@@ -49,7 +49,7 @@ final class Processes {
     /// Runs events until there is a reason to end.
     Ending run() {
         lookedAt = null;
-        return coroutines.drive(this::drive, this::endIfStuck);
+        return coroutines.runEventLoop(this::drive, this::endIfStuck);
     }
 
     ResidentThread acquireResidentThread() {
@@ -209,7 +209,7 @@ final class Processes {
 
     /// A coroutine that runs one event after another.
     final class Worker {
-        private final Coroutine coroutine = coroutines.make(this::work);
+        private final Coroutine coroutine = coroutines.create(this::work);
 
         /// The wait in which the running event was left; null if it was not.
         Suspension waitsFor;

@@ -14,12 +14,12 @@ final class SpillFile {
 
     /// A search may not need a full collection for hours, while the files of its finished runs fill
     /// the disk. So one is requested after this many bytes, as the JDK does for direct buffers.
-    private static final long BETWEEN_COLLECTIONS = 256 << 20;
+    private static final long BYTES_BETWEEN_GCS = 256 << 20;
 
     /// The minimum size charged for each file, which limits the number of open files.
-    private static final long PER_FILE = 4 << 20;
+    private static final long MIN_BYTES_PER_FILE = 4 << 20;
 
-    private static final AtomicLong UNCOLLECTED = new AtomicLong();
+    private static final AtomicLong BYTES_SINCE_GC = new AtomicLong();
 
     /// Not a channel, which an interrupt of one reader would close for all.
     private final RandomAccessFile file;
@@ -28,8 +28,8 @@ final class SpillFile {
 
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // it closes unreachable files
     SpillFile() {
-        if (UNCOLLECTED.addAndGet(PER_FILE) > BETWEEN_COLLECTIONS) {
-            UNCOLLECTED.set(0);
+        if (BYTES_SINCE_GC.addAndGet(MIN_BYTES_PER_FILE) > BYTES_BETWEEN_GCS) {
+            BYTES_SINCE_GC.set(0);
             System.gc();
         }
         try {
@@ -55,7 +55,7 @@ final class SpillFile {
             throw failure(e);
         }
         length += count;
-        UNCOLLECTED.addAndGet(count);
+        BYTES_SINCE_GC.addAndGet(count);
     }
 
     synchronized byte[] read(long offset, int count) {

@@ -15,151 +15,156 @@ import java.util.Map;
 /// Several threads may read concurrently once nothing more is added.
 final class SpilledLines {
 
-    private static final int PAGE = 1 << 15;
-    private static final int CACHED = 16;
+    private static final int PAGE_BYTES = 1 << 15;
+    private static final int CACHED_PAGES = 16;
 
     // A line is stored as its time, cause, source and length, followed by its text in UTF-8.
-    private static final int CAUSE = Long.BYTES;
-    private static final int SOURCE = CAUSE + Integer.BYTES;
-    private static final int LENGTH = SOURCE + Integer.BYTES;
-    private static final int TEXT = LENGTH + Integer.BYTES;
+    private static final int CAUSE_OFFSET = Long.BYTES;
+    private static final int SOURCE_OFFSET = CAUSE_OFFSET + Integer.BYTES;
+    private static final int LENGTH_OFFSET = SOURCE_OFFSET + Integer.BYTES;
+    private static final int TEXT_OFFSET = LENGTH_OFFSET + Integer.BYTES;
 
     /// The actor and the non-text components, which many lines share.
-    private record Source(String actor, TextLine blank) {}
+    private record Source(String actor, TextLine blankLine) {}
 
     /// @param first the number of its first line
-    /// @param starts where its lines are in `bytes`
-    private record Page(int first, int[] starts, ByteBuffer bytes) {
-        boolean has(int line) {
-            return line >= first && line - first < starts.length;
+    /// @param lineStarts where its lines are in `bytes`
+    private record Page(int first, int[] lineStarts, ByteBuffer bytes) {
+        boolean containsLine(int line) {
+            return line >= first && line - first < lineStarts.length;
         }
     }
 
     private final SpillFile file = new SpillFile();
     private final List<Source> sources = new ArrayList<>();
-    private final Map<Source, Integer> numbers = new HashMap<>(); // looked up, never iterated
+    private final Map<Source, Integer> sourceIndexes = new HashMap<>(); // looked up, never iterated
 
     // For every 64 trace entries: a bitmap of the spilled ones, and the number spilled before.
-    private long[] bits = new long[1];
+    private long[] spilledBitmap = new long[1];
     private int[] ranks = new int[1];
-    private int words;
-    private int count;
+    private int bitmapWordCount;
+    private int lineCount;
 
     // For every page, with the open one: the number of its first line, and its place in the file.
-    private int[] firsts = new int[1];
-    private long[] offsets = new long[1];
-    private int written;
+    private int[] pageFirstLines = new int[1];
+    private long[] pageOffsets = new long[1];
+    private int writtenPageCount;
 
-    private final int[] openStarts = new int[PAGE / TEXT];
-    private ByteBuffer open = ByteBuffer.allocate(PAGE);
+    private final int[] openPageLineStarts = new int[PAGE_BYTES / TEXT_OFFSET];
+    private ByteBuffer openPage = ByteBuffer.allocate(PAGE_BYTES);
 
     /// Accessed without locking, which is safe because pages are immutable.
-    private final Page[] cache = new Page[CACHED];
+    private final Page[] pageCache = new Page[CACHED_PAGES];
 
     /// Whether the trace entry with an index is spilled.
-    boolean has(int index) {
-        return index / Long.SIZE < words && (bits[index / Long.SIZE] & 1L << index) != 0;
+    boolean isSpilled(int index) {
+        return index / Long.SIZE < bitmapWordCount
+                && (spilledBitmap[index / Long.SIZE] & 1L << index) != 0;
     }
 
     /// The number of spilled entries before an index.
-    int before(int index) {
+    int countBefore(int index) {
         int word = index / Long.SIZE;
-        return word < words ? ranks[word] + Long.bitCount(bits[word] & (1L << index) - 1) : count;
+        return word < bitmapWordCount
+                ? ranks[word] + Long.bitCount(spilledBitmap[word] & (1L << index) - 1)
+                : lineCount;
     }
 
     /// Adds an entry after all others. If the file cannot be written, nothing changes.
     void add(int index, Trace.Entry entry, TextLine what) {
         var text = what.line().getBytes(StandardCharsets.UTF_8);
-        if (TEXT + text.length > open.remaining()) {
-            turnPage(TEXT + text.length);
+        if (TEXT_OFFSET + text.length > openPage.remaining()) {
+            startNewPage(TEXT_OFFSET + text.length);
         }
         int source =
-                numbers.computeIfAbsent(
+                sourceIndexes.computeIfAbsent(
                         new Source(entry.actor(), what.withLine("")),
                         it -> {
                             sources.add(it);
                             return sources.size() - 1;
                         });
-        openStarts[count - firsts[written]] = open.position();
-        open.putLong(entry.time().nanos()).putInt(entry.cause()).putInt(source);
-        open.putInt(text.length).put(text);
-        mark(index);
+        openPageLineStarts[lineCount - pageFirstLines[writtenPageCount]] = openPage.position();
+        openPage.putLong(entry.time().nanos()).putInt(entry.cause()).putInt(source);
+        openPage.putInt(text.length).put(text);
+        markSpilled(index);
     }
 
     /// @param needed the bytes of the next line; a long one has a page to itself
-    private void turnPage(int needed) {
-        if (open.position() > 0) {
-            file.append(open.array(), open.position());
-            if (++written == firsts.length) {
-                firsts = Arrays.copyOf(firsts, 2 * written);
-                offsets = Arrays.copyOf(offsets, 2 * written);
+    private void startNewPage(int needed) {
+        if (openPage.position() > 0) {
+            file.append(openPage.array(), openPage.position());
+            if (++writtenPageCount == pageFirstLines.length) {
+                pageFirstLines = Arrays.copyOf(pageFirstLines, 2 * writtenPageCount);
+                pageOffsets = Arrays.copyOf(pageOffsets, 2 * writtenPageCount);
             }
-            firsts[written] = count;
-            offsets[written] = file.length();
+            pageFirstLines[writtenPageCount] = lineCount;
+            pageOffsets[writtenPageCount] = file.length();
         }
-        int capacity = Math.max(PAGE, needed);
-        open = capacity == open.capacity() ? open.clear() : ByteBuffer.allocate(capacity);
+        int capacity = Math.max(PAGE_BYTES, needed);
+        openPage =
+                capacity == openPage.capacity() ? openPage.clear() : ByteBuffer.allocate(capacity);
     }
 
-    private void mark(int index) {
+    private void markSpilled(int index) {
         int word = index / Long.SIZE;
-        if (word >= bits.length) {
-            bits = Arrays.copyOf(bits, 2 * word);
+        if (word >= spilledBitmap.length) {
+            spilledBitmap = Arrays.copyOf(spilledBitmap, 2 * word);
             ranks = Arrays.copyOf(ranks, 2 * word);
         }
-        for (; words <= word; words++) {
-            ranks[words] = count;
+        for (; bitmapWordCount <= word; bitmapWordCount++) {
+            ranks[bitmapWordCount] = lineCount;
         }
-        bits[word] |= 1L << index;
-        count++;
+        spilledBitmap[word] |= 1L << index;
+        lineCount++;
     }
 
-    /// @param index the index of a spilled entry; see [#has]
+    /// @param index the index of a spilled entry; see [#isSpilled]
     Trace.Entry get(int index) {
-        int line = before(index);
-        if (line >= firsts[written]) {
-            return entry(index, open, openStarts[line - firsts[written]]);
+        int line = countBefore(index);
+        if (line >= pageFirstLines[writtenPageCount]) {
+            return decodeEntry(
+                    index, openPage, openPageLineStarts[line - pageFirstLines[writtenPageCount]]);
         }
-        var page = page(line);
-        return entry(index, page.bytes, page.starts[line - page.first]);
+        var page = pageOfLine(line);
+        return decodeEntry(index, page.bytes, page.lineStarts[line - page.first]);
     }
 
-    private Trace.Entry entry(int index, ByteBuffer bytes, int at) {
-        var source = sources.get(bytes.getInt(at + SOURCE));
+    private Trace.Entry decodeEntry(int index, ByteBuffer bytes, int at) {
+        var source = sources.get(bytes.getInt(at + SOURCE_OFFSET));
         var text =
                 new String(
                         bytes.array(),
-                        at + TEXT,
-                        bytes.getInt(at + LENGTH),
+                        at + TEXT_OFFSET,
+                        bytes.getInt(at + LENGTH_OFFSET),
                         StandardCharsets.UTF_8);
         return new Trace.Entry(
                 index,
                 new SimTime(bytes.getLong(at)),
                 source.actor,
-                source.blank.withLine(text),
-                bytes.getInt(at + CAUSE));
+                source.blankLine.withLine(text),
+                bytes.getInt(at + CAUSE_OFFSET));
     }
 
-    private Page page(int line) {
-        int found = Arrays.binarySearch(firsts, 0, written, line);
+    private Page pageOfLine(int line) {
+        int found = Arrays.binarySearch(pageFirstLines, 0, writtenPageCount, line);
         int number = found >= 0 ? found : -found - 2;
-        var page = cache[number % CACHED];
-        if (page == null || !page.has(line)) {
-            page = read(number);
-            if (page.bytes.capacity() <= PAGE) {
-                cache[number % CACHED] = page;
+        var page = pageCache[number % CACHED_PAGES];
+        if (page == null || !page.containsLine(line)) {
+            page = readPage(number);
+            if (page.bytes.capacity() <= PAGE_BYTES) {
+                pageCache[number % CACHED_PAGES] = page;
             }
         }
         return page;
     }
 
-    private Page read(int number) {
-        int length = (int) (offsets[number + 1] - offsets[number]);
-        var bytes = ByteBuffer.wrap(file.read(offsets[number], length));
-        var starts = new int[firsts[number + 1] - firsts[number]];
+    private Page readPage(int number) {
+        int length = (int) (pageOffsets[number + 1] - pageOffsets[number]);
+        var bytes = ByteBuffer.wrap(file.read(pageOffsets[number], length));
+        var starts = new int[pageFirstLines[number + 1] - pageFirstLines[number]];
         for (int i = 1; i < starts.length; i++) {
-            starts[i] = starts[i - 1] + TEXT + bytes.getInt(starts[i - 1] + LENGTH);
+            starts[i] = starts[i - 1] + TEXT_OFFSET + bytes.getInt(starts[i - 1] + LENGTH_OFFSET);
         }
-        return new Page(firsts[number], starts, bytes);
+        return new Page(pageFirstLines[number], starts, bytes);
     }
 }

@@ -18,21 +18,21 @@ final class ThreadCoroutines implements Coroutines {
     private final Executor threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().factory());
 
-    private final Duration patience;
+    private final Duration watchdogInterval;
 
-    /// @param patience the real time after which a run is reported as slow
-    ThreadCoroutines(Duration patience) {
-        this.patience = patience;
+    /// @param watchdogInterval the real time after which a run is reported as slow
+    ThreadCoroutines(Duration watchdogInterval) {
+        this.watchdogInterval = watchdogInterval;
     }
 
     @Override
-    public Coroutine make(Runnable code) {
+    public Coroutine create(Runnable code) {
         return new ThreadCoroutine(code, threads);
     }
 
     @Override
-    public <T> T drive(Supplier<T> driver, Runnable whenSlow) {
+    public <T> T runEventLoop(Supplier<T> driver, Runnable whenSlow) {
         var result = CompletableFuture.supplyAsync(driver, threads);
-        return WatchdogWait.await(result, patience, whenSlow);
+        return WatchdogWait.await(result, watchdogInterval, whenSlow);
     }
 }

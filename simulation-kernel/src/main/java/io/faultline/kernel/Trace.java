@@ -133,7 +133,7 @@ public final class Trace implements Iterable<Trace.Entry> {
     }
 
     private int slot(int index) {
-        return spilled == null ? index : index - spilled.before(index);
+        return spilled == null ? index : index - spilled.countBefore(index);
     }
 
     private void keep(Entry entry, int slot) {
@@ -174,7 +174,7 @@ public final class Trace implements Iterable<Trace.Entry> {
 
     public Entry get(int index) {
         Objects.checkIndex(index, size);
-        if (spilled != null && spilled.has(index)) {
+        if (spilled != null && spilled.isSpilled(index)) {
             return spilled.get(index);
         }
         int slot = slot(index);

@@ -23,7 +23,7 @@ class AccessorTest {
     @Test
     void valuesAreTheSameBeforeAndAfterAccessorCodeIsGenerated() {
         var accessors = Accessor.of(Reading.class);
-        for (int i = 0; i <= Accessor.OFTEN; i++) {
+        for (int i = 0; i <= Accessor.LAMBDA_THRESHOLD; i++) {
             var reading = new Reading(-i, Long.MIN_VALUE + i, i % 2 == 0, i / 8.0, "n" + i);
 
             assertThat(accessors.stream().map(it -> it.value(reading)).toList())

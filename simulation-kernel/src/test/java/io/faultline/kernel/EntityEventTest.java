@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 class EntityEventTest {
 
-    private static final int MANY = 100;
+    private static final int EVENT_COUNT = 100;
 
     private final Simulation simulation = new Simulation(1);
     private final List<Integer> heard = new ArrayList<>();
@@ -21,7 +21,7 @@ class EntityEventTest {
     @Test
     void eventsOfOneInstantRunInOrderWhetherTheyHaveAnEntityOrNot() {
         simulation.within(() -> {
-            for (int i = 0; i < MANY; i++) {
+            for (int i = 0; i < EVENT_COUNT; i++) {
                 int number = i;
                 var bell = new Bell(heard);
                 switch (number % 3) {
@@ -35,7 +35,8 @@ class EntityEventTest {
         simulation.run();
 
         assertThat(heard)
-                .isEqualTo(IntStream.range(0, MANY).filter(i -> i % 3 != 2).boxed().toList());
+                .isEqualTo(
+                        IntStream.range(0, EVENT_COUNT).filter(i -> i % 3 != 2).boxed().toList());
     }
 
     @Test

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /// The resident thread outlasts runs and pinned events, and runs the events whenever it is free.
 class ResidentThreadTest {
 
-    private final List<Thread> ofEvents = new ArrayList<>();
-    private final List<Thread> ofTasks = new ArrayList<>();
+    private final List<Thread> eventThreads = new ArrayList<>();
+    private final List<Thread> taskThreads = new ArrayList<>();
     private Simulation simulation;
     private ResidentThread resident;
 
@@ -27,10 +27,10 @@ class ResidentThreadTest {
                 SuspensionMechanism.CARRIERS.isAvailable(),
                 "continuations need --add-exports java.base/jdk.internal.vm=ALL-UNNAMED");
         simulation = new Simulation(Simulation.Settings.of(1), SuspensionMechanism.CARRIERS);
-        at(0, () -> resident = ResidentThread.acquire());
+        scheduleAt(0, () -> resident = ResidentThread.acquire());
     }
 
-    private void at(long nanos, Runnable action) {
+    private void scheduleAt(long nanos, Runnable action) {
         var event =
                 new PostedEvent() {
                     @Override
@@ -51,52 +51,52 @@ class ResidentThreadTest {
         simulation.within(() -> Kronos.after(nanos, () -> simulation.post(event)));
     }
 
-    private void use() {
-        ofEvents.add(Thread.currentThread());
-        resident.run(() -> ofTasks.add(Thread.currentThread()));
+    private void useResidentThread() {
+        eventThreads.add(Thread.currentThread());
+        resident.run(() -> taskThreads.add(Thread.currentThread()));
     }
 
     private void pin(long from, long until) {
         var wait = new AtomicReference<Suspension>();
-        at(
+        scheduleAt(
                 from,
                 () -> {
                     wait.set(simulation.suspensionOnThread("a test"));
                     wait.get().awaitOnThread();
                 });
-        at(until, () -> wait.get().resume(null));
+        scheduleAt(until, () -> wait.get().resume(null));
     }
 
     @Test
     void theResidentThreadRunsTheEventsOfLaterRunsAndTheTasksBetweenThem() {
-        at(1, this::use);
-        at(20, this::use);
+        scheduleAt(1, this::useResidentThread);
+        scheduleAt(20, this::useResidentThread);
 
         simulation.runUntil(new SimTime(10));
-        use();
+        useResidentThread();
         simulation.runUntil(new SimTime(30));
 
-        var thread = ofTasks.getFirst();
-        assertThat(ofTasks).containsExactly(thread, thread, thread);
-        assertThat(ofEvents).containsExactly(thread, Thread.currentThread(), thread);
+        var thread = taskThreads.getFirst();
+        assertThat(taskThreads).containsExactly(thread, thread, thread);
+        assertThat(eventThreads).containsExactly(thread, Thread.currentThread(), thread);
         resident.release();
         assertThat(thread.isAlive()).isFalse();
     }
 
     @Test
     void aPinnedResidentThreadStillRunsTasksAndResumesEventsAfterwards() {
-        at(1, this::use);
+        scheduleAt(1, this::useResidentThread);
         pin(2, 20);
-        at(3, this::use);
-        at(25, this::use);
+        scheduleAt(3, this::useResidentThread);
+        scheduleAt(25, this::useResidentThread);
 
         simulation.runUntil(new SimTime(10));
         simulation.runUntil(new SimTime(30));
         resident.release();
 
-        var thread = ofTasks.getFirst();
-        assertThat(ofTasks).containsExactly(thread, thread, thread);
-        assertThat(ofEvents).map(thread::equals).containsExactly(true, false, true);
+        var thread = taskThreads.getFirst();
+        assertThat(taskThreads).containsExactly(thread, thread, thread);
+        assertThat(eventThreads).map(thread::equals).containsExactly(true, false, true);
     }
 
     @Test

@@ -21,12 +21,13 @@ class SpilledLinesTest {
     record Counted(int number) implements Observation {}
 
     private final Trace trace = new Trace();
-    private final List<Trace.Entry> written = new ArrayList<>();
+    private final List<Trace.Entry> writtenEntries = new ArrayList<>();
 
     private void add(Observation what) {
-        int i = written.size();
-        written.add(new Trace.Entry(i, new SimTime(3L * i), "host " + i % 3, what, i / 2 - 1));
-        trace.append(written.getLast());
+        int i = writtenEntries.size();
+        writtenEntries.add(
+                new Trace.Entry(i, new SimTime(3L * i), "host " + i % 3, what, i / 2 - 1));
+        trace.append(writtenEntries.getLast());
     }
 
     /// Has stretches without lines, lines longer than a page, and enough other entries for blocks.
@@ -47,29 +48,30 @@ class SpilledLinesTest {
     void everyReadMethodReturnsTheWrittenLines() {
         write();
 
-        assertThat(trace.entries()).isEqualTo(written);
-        assertThat(trace.entries().reversed()).isEqualTo(written.reversed());
-        assertThat(trace.stream().parallel().toList()).isEqualTo(written);
+        assertThat(trace.entries()).isEqualTo(writtenEntries);
+        assertThat(trace.entries().reversed()).isEqualTo(writtenEntries.reversed());
+        assertThat(trace.stream().parallel().toList()).isEqualTo(writtenEntries);
         assertThat(trace.all(Counted.class).toList())
                 .isEqualTo(
-                        written.stream()
+                        writtenEntries.stream()
                                 .map(Trace.Entry::what)
                                 .filter(Counted.class::isInstance)
                                 .toList());
         var lines = new ArrayList<Trace.Entry>();
         trace.only(Said.class).forEach(lines::add);
         assertThat(lines)
-                .isEqualTo(written.stream().filter(it -> it.what() instanceof Said).toList());
+                .isEqualTo(
+                        writtenEntries.stream().filter(it -> it.what() instanceof Said).toList());
     }
 
     @Test
     void onlyTheFirstLinesStayInMemoryAndTheOthersCanBeReadAtOnce() {
         for (int i = 0; i < 5_000; i++) {
             add(new Said("x".repeat(1_000) + i, false));
-            assertThat(trace.get(i)).isEqualTo(written.get(i));
+            assertThat(trace.get(i)).isEqualTo(writtenEntries.get(i));
         }
 
-        assertThat(trace.get(0).what()).isSameAs(written.getFirst().what());
-        assertThat(trace.get(4_999).what()).isNotSameAs(written.getLast().what());
+        assertThat(trace.get(0).what()).isSameAs(writtenEntries.getFirst().what());
+        assertThat(trace.get(4_999).what()).isNotSameAs(writtenEntries.getLast().what());
     }
 }

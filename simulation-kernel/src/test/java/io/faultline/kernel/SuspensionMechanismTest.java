@@ -210,7 +210,7 @@ class SuspensionMechanismTest {
 
     private static WeakReference<Coroutines> carriedRun(Queue<Thread> carriers) {
         var run = SuspensionMechanism.CARRIERS.coroutines(Duration.ofSeconds(1));
-        Thread carrier = run.drive(Thread::currentThread, () -> {});
+        Thread carrier = run.runEventLoop(Thread::currentThread, () -> {});
         carriers.add(carrier);
         return new WeakReference<>(run);
     }

@@ -12,7 +12,7 @@ import java.util.NoSuchElementException;
 /// What is read from a trace is what was written, although it is kept in another form.
 class TraceTest {
 
-    private static final int MANY =
+    private static final int ENTRY_COUNT =
             80_000; // the last of them are kept in another form than the first
 
     interface Marked extends Observation {}
@@ -27,7 +27,7 @@ class TraceTest {
 
     private List<Trace.Entry> write(int different) {
         var written = new ArrayList<Trace.Entry>();
-        for (int i = 0; i < MANY; i++) {
+        for (int i = 0; i < ENTRY_COUNT; i++) {
             var entry =
                     new Trace.Entry(
                             i,
@@ -43,14 +43,14 @@ class TraceTest {
 
     @Test
     void everyReadMethodReturnsTheWrittenEntries() {
-        var written = write(MANY);
+        var written = write(ENTRY_COUNT);
 
-        assertThat(trace.size()).isEqualTo(MANY);
+        assertThat(trace.size()).isEqualTo(ENTRY_COUNT);
         assertThat(trace).containsExactlyElementsOf(written);
         assertThat(trace.entries()).isEqualTo(written);
         assertThat(trace.stream()).isEqualTo(written);
-        assertThat(trace.all(Numbered.class).map(Numbered::number)).hasSize(MANY).isSorted();
-        assertThat(trace.causes(trace.get(MANY - 1))).isEqualTo(written);
+        assertThat(trace.all(Numbered.class).map(Numbered::number)).hasSize(ENTRY_COUNT).isSorted();
+        assertThat(trace.causes(trace.get(ENTRY_COUNT - 1))).isEqualTo(written);
     }
 
     @Test
@@ -58,13 +58,13 @@ class TraceTest {
         var reader = trace.iterator();
         assertThat(reader.hasNext()).isFalse();
         assertThatThrownBy(reader::next).isInstanceOf(NoSuchElementException.class);
-        var written = write(MANY);
+        var written = write(ENTRY_COUNT);
         assertThat(reader).toIterable().containsExactlyElementsOf(written);
     }
 
     @Test
     void filteringByTypeReturnsEveryEntryOfThoseTypes() {
-        write(MANY);
+        write(ENTRY_COUNT);
         assertThat(trace.only(Marked.class)).isEmpty();
         for (int i = 0; i < 300; i++) {
             var what =
@@ -74,18 +74,19 @@ class TraceTest {
                         default -> new Timed(i);
                     };
             trace.append(
-                    new Trace.Entry(trace.size(), new SimTime(3L * MANY), "actor", what, i - 1));
+                    new Trace.Entry(
+                            trace.size(), new SimTime(3L * ENTRY_COUNT), "actor", what, i - 1));
         }
 
         assertThat(trace.only(Named.class))
                 .hasSize(100)
-                .containsExactlyElementsOf(having(Named.class));
+                .containsExactlyElementsOf(entriesOfKind(Named.class));
         assertThat(trace.only(Marked.class))
                 .hasSize(200)
-                .containsExactlyElementsOf(having(Marked.class));
+                .containsExactlyElementsOf(entriesOfKind(Marked.class));
         assertThat(trace.only(Timed.class, Numbered.class))
-                .hasSize(MANY + 200)
-                .doesNotContainAnyElementsOf(having(Named.class));
+                .hasSize(ENTRY_COUNT + 200)
+                .doesNotContainAnyElementsOf(entriesOfKind(Named.class));
         assertThat(trace.all(Marked.class)).hasSize(200);
     }
 
@@ -127,14 +128,15 @@ class TraceTest {
                 new Trace.Entry(trace.size(), new SimTime(time), "actor", what, Trace.NO_CAUSE));
     }
 
-    private List<Trace.Entry> having(Class<?> kind) {
+    private List<Trace.Entry> entriesOfKind(Class<?> kind) {
         return trace.stream().filter(entry -> kind.isInstance(entry.what())).toList();
     }
 
     @Test
     void equalObservationsShareOneInstance() {
         write(5);
-        assertThat(trace.get(MANY - 1).what()).isSameAs(trace.get(MANY - 6).what());
-        assertThat(trace.get(MANY - 2).what()).isNotEqualTo(trace.get(MANY - 1).what());
+        assertThat(trace.get(ENTRY_COUNT - 1).what()).isSameAs(trace.get(ENTRY_COUNT - 6).what());
+        assertThat(trace.get(ENTRY_COUNT - 2).what())
+                .isNotEqualTo(trace.get(ENTRY_COUNT - 1).what());
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// into [virtual threads][ProgramThread].
 public final class Carriers extends ForkJoinPool {
 
-    private final SynchronousQueue<Runnable> handover = new SynchronousQueue<>();
+    private final SynchronousQueue<Runnable> taskHandoff = new SynchronousQueue<>();
     private final DelayQueue<Alarm> alarms = new DelayQueue<>();
 
     public Carriers() {
@@ -71,13 +71,13 @@ public final class Carriers extends ForkJoinPool {
 
     @Override
     public void execute(Runnable task) {
-        if (!handover.offer(task)) {
+        if (!taskHandoff.offer(task)) {
             start(
                     "carrier",
                     () -> {
                         for (var next = task;
                                 next != null;
-                                next = handover.poll(10, TimeUnit.SECONDS)) {
+                                next = taskHandoff.poll(10, TimeUnit.SECONDS)) {
                             next.run();
                         }
                     });
@@ -91,17 +91,17 @@ public final class Carriers extends ForkJoinPool {
         return alarm;
     }
 
-    private record Alarm(Runnable task, long due, DelayQueue<Alarm> queue)
+    private record Alarm(Runnable task, long deadline, DelayQueue<Alarm> queue)
             implements ScheduledFuture<Object> {
 
         @Override
         public long getDelay(TimeUnit unit) {
-            return unit.convert(due - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return unit.convert(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
 
         @Override
         public int compareTo(Delayed other) {
-            return Long.compare(due - ((Alarm) other).due, 0);
+            return Long.compare(deadline - ((Alarm) other).deadline, 0);
         }
 
         @Override

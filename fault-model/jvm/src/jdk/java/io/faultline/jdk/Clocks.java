@@ -6,11 +6,11 @@ import jdk.internal.misc.VM;
 /// calling thread's simulated host. Threads outside a simulation get the real clocks.
 public final class Clocks {
 
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /// The virtual time that reading a clock costs, in nanoseconds. If it were free, a loop that
     /// polls the clock would never end.
-    static final long READING = 25;
+    static final long CLOCK_READ_NANOS = 25;
 
     private Clocks() {}
 
@@ -25,7 +25,7 @@ public final class Clocks {
         var jvm = ProgramThreads.jvm();
         return jvm == null
                 ? System.currentTimeMillis()
-                : Math.floorDiv(jvm.epochNanos(), SECOND / 1000);
+                : Math.floorDiv(jvm.epochNanos(), NANOS_PER_SECOND / 1000);
     }
 
     /// Fixes the JVM-wide salt that determines the iteration order of `Set.of` and `Map.of`.
@@ -38,22 +38,24 @@ public final class Clocks {
     @InPlaceOf(VM.class)
     public static long getNanoTimeAdjustment(long second) {
         var jvm = ProgramThreads.jvm();
-        return jvm == null ? VM.getNanoTimeAdjustment(second) : jvm.epochNanos() - second * SECOND;
+        return jvm == null
+                ? VM.getNanoTimeAdjustment(second)
+                : jvm.epochNanos() - second * NANOS_PER_SECOND;
     }
 
     @InPlaceOf(value = System.class, member = "nanoTime", in = InPlaceOf.PROGRAMS)
     public static long readNanoTime() {
-        work();
+        chargeClockRead();
         return nanoTime();
     }
 
     @InPlaceOf(value = System.class, member = "currentTimeMillis", in = InPlaceOf.PROGRAMS)
     public static long readMillis() {
-        work();
+        chargeClockRead();
         return currentTimeMillis();
     }
 
-    private static void work() {
+    private static void chargeClockRead() {
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {
             jvm.read();

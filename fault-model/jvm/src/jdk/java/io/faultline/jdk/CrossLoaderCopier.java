@@ -50,29 +50,29 @@ final class CrossLoaderCopier {
     private Object copy(Object what) {
         var type = what.getClass();
         if (what instanceof Class<?> named) {
-            return other(named);
+            return targetClass(named);
         }
         if (type.isArray()) {
-            return type.componentType().isPrimitive() ? what : ofArray((Object[]) what);
+            return type.componentType().isPrimitive() ? what : copyArray((Object[]) what);
         }
         if (type.getClassLoader() == null) {
-            return ofCommon(what);
+            return copyJdkContainer(what);
         }
         if (type.isHidden()) {
-            return ofLambda(what);
+            return copyLambda(what);
         }
-        var other = other(type);
+        var other = targetClass(type);
         if (other == type) {
             return what;
         }
         if (what instanceof Enum<?> constant) {
-            return constant(constant, other);
+            return copyEnumConstant(constant, other);
         }
-        return ofFields(what, type, other);
+        return copyByFields(what, type, other);
     }
 
     /// Returns the class with the same name in the target loader.
-    private Class<?> other(Class<?> type) {
+    private Class<?> targetClass(Class<?> type) {
         if (type.getClassLoader() == null || type.isHidden()) {
             return type;
         }
@@ -84,7 +84,7 @@ final class CrossLoaderCopier {
         }
     }
 
-    private static Object constant(Enum<?> constant, Class<?> other) {
+    private static Object copyEnumConstant(Enum<?> constant, Class<?> other) {
         var type = constant.getDeclaringClass();
         for (var same : (other.isEnum() ? other : other.getSuperclass()).getEnumConstants()) {
             if (((Enum<?>) same).name().equals(constant.name())) {
@@ -94,8 +94,10 @@ final class CrossLoaderCopier {
         throw new IllegalArgumentException(type + " has no " + constant + " on the other side");
     }
 
-    private Object ofArray(Object[] all) {
-        var copy = (Object[]) Array.newInstance(other(all.getClass().componentType()), all.length);
+    private Object copyArray(Object[] all) {
+        var copy =
+                (Object[])
+                        Array.newInstance(targetClass(all.getClass().componentType()), all.length);
         copies.put(all, copy);
         for (int i = 0; i < all.length; i++) {
             copy[i] = of(all[i]);
@@ -104,16 +106,17 @@ final class CrossLoaderCopier {
     }
 
     /// Copies a JDK container if it holds an object that must be copied.
-    private Object ofCommon(Object what) {
+    private Object copyJdkContainer(Object what) {
         return switch (what) {
             case Optional<?> some when some.isPresent() -> Optional.of(of(some.get()));
-            case Map<?, ?> map -> ofMap(map);
-            case Collection<?> all when all instanceof List || all instanceof Set -> ofAll(all);
+            case Map<?, ?> map -> copyMap(map);
+            case Collection<?> all when all instanceof List || all instanceof Set ->
+                    copyCollection(all);
             default -> what;
         };
     }
 
-    private Object ofMap(Map<?, ?> map) {
+    private Object copyMap(Map<?, ?> map) {
         Map<Object, Object> copy =
                 map instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
         boolean isSame = true;
@@ -126,7 +129,7 @@ final class CrossLoaderCopier {
         return isSame ? map : copy;
     }
 
-    private Object ofAll(Collection<?> all) {
+    private Object copyCollection(Collection<?> all) {
         Collection<Object> copy =
                 all instanceof List
                         ? new ArrayList<>()
@@ -140,7 +143,7 @@ final class CrossLoaderCopier {
         return isSame ? all : copy;
     }
 
-    private Object ofFields(Object what, Class<?> type, Class<?> other) {
+    private Object copyByFields(Object what, Class<?> type, Class<?> other) {
         try {
             var copy = UNSAFE.allocateInstance(other);
             copies.put(what, copy);
@@ -179,7 +182,7 @@ final class CrossLoaderCopier {
     }
 
     /// Copies a lambda, which must be serializable.
-    private Object ofLambda(Object what) {
+    private Object copyLambda(Object what) {
         if (!(what instanceof java.io.Serializable)) {
             throw new IllegalArgumentException(
                     "a lambda cannot be handed over: " + what.getClass().getName());

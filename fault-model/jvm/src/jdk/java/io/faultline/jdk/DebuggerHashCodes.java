@@ -12,13 +12,13 @@ package io.faultline.jdk;
 final class DebuggerHashCodes {
 
     /// The table needs no lock: each entry belongs to one object.
-    private static final int[] VISIBLE = new int[1 << 22];
+    private static final int[] VISIBLE_CODES = new int[1 << 22];
 
     private DebuggerHashCodes() {}
 
     /// Keeps all the codes that the JVM has assigned so far.
     static void keepAll() {
-        int last = Math.min(System.identityHashCode(new Object()), VISIBLE.length - 1);
+        int last = Math.min(System.identityHashCode(new Object()), VISIBLE_CODES.length - 1);
         for (int code = 1; code <= last; code++) {
             keep(code);
         }
@@ -27,21 +27,21 @@ final class DebuggerHashCodes {
     /// Keeps a code that was not assigned for the debugger.
     static void keep(int stored) {
         if (isHidden(stored)) {
-            VISIBLE[stored] = stored;
+            VISIBLE_CODES[stored] = stored;
         }
     }
 
     /// Whether Java code must still see the object as one without a hash code.
     static boolean isHidden(int stored) {
-        return stored < VISIBLE.length && VISIBLE[stored] == 0;
+        return stored < VISIBLE_CODES.length && VISIBLE_CODES[stored] == 0;
     }
 
     /// Sets the code that Java code sees instead of a hidden one.
     static void replace(int stored, int visible) {
-        VISIBLE[stored] = visible;
+        VISIBLE_CODES[stored] = visible;
     }
 
-    static int visible(int stored) {
-        return stored < VISIBLE.length ? VISIBLE[stored] : stored;
+    static int visibleCode(int stored) {
+        return stored < VISIBLE_CODES.length ? VISIBLE_CODES[stored] : stored;
     }
 }

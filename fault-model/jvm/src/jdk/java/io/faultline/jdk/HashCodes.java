@@ -22,17 +22,17 @@ public final class HashCodes {
 
     /// The header layout: the position of the hash code, and the tag bits that show whether the
     /// header has moved into an inflated monitor.
-    private static final int SHIFT = 11;
+    private static final int HASH_SHIFT = 11;
 
-    private static final int MASK = 0x7FFF_FFFF;
-    private static final int TAG = 3;
-    private static final int UNLOCKED = 1;
-    private static final int IN_MONITOR = 2;
+    private static final int HASH_MASK = 0x7FFF_FFFF;
+    private static final int TAG_MASK = 3;
+    private static final int TAG_UNLOCKED = 1;
+    private static final int TAG_INFLATED = 2;
 
-    private static final int ODD = 0x9E37_79B9;
+    private static final int GOLDEN_RATIO = 0x9E37_79B9;
 
-    /// The result of [#areKnown] once [#fix] has needed it: 1 or -1.
-    private static int layout;
+    /// The result of [#isHeaderLayoutKnown] once [#fix] has needed it: 1 or -1.
+    private static int layoutCheckResult;
 
     private HashCodes() {}
 
@@ -43,11 +43,11 @@ public final class HashCodes {
         if (constant == null || VM.initLevel() < 1 || constant.getClass().isHidden()) {
             return;
         }
-        if (layout == 0) {
-            layout = areKnown() ? 1 : -1;
+        if (layoutCheckResult == 0) {
+            layoutCheckResult = isHeaderLayoutKnown() ? 1 : -1;
         }
-        if (layout > 0 && store(constant, mixed(name)) && Debugging.IS_ON) {
-            DebuggerHashCodes.keep(mixed(name));
+        if (layoutCheckResult > 0 && store(constant, mixBits(name)) && Debugging.IS_ON) {
+            DebuggerHashCodes.keep(mixBits(name));
         }
     }
 
@@ -58,10 +58,10 @@ public final class HashCodes {
         var unsafe = Unsafe.getUnsafe();
         while (true) {
             long header = unsafe.getLongVolatile(object, 0L);
-            if ((header & TAG) == IN_MONITOR || (header >>> SHIFT & MASK) != 0) {
+            if ((header & TAG_MASK) == TAG_INFLATED || (header >>> HASH_SHIFT & HASH_MASK) != 0) {
                 return false;
             }
-            if (unsafe.compareAndSetLong(object, 0L, header, header | code << SHIFT)) {
+            if (unsafe.compareAndSetLong(object, 0L, header, header | code << HASH_SHIFT)) {
                 return true;
             }
         }
@@ -70,7 +70,7 @@ public final class HashCodes {
     /// Whether no thread holds or waits for the monitor of an object. It may stay false for a while
     /// after the last thread has left.
     public static boolean isUnlocked(Object object) {
-        return (Unsafe.getUnsafe().getLong(object, 0L) & TAG) == UNLOCKED;
+        return (Unsafe.getUnsafe().getLong(object, 0L) & TAG_MASK) == TAG_UNLOCKED;
     }
 
     /// Removes the hash code from an object that another process will use.
@@ -83,16 +83,17 @@ public final class HashCodes {
         var unsafe = Unsafe.getUnsafe();
         while (true) {
             long header = unsafe.getLongVolatile(object, 0L);
-            if ((header & TAG) != UNLOCKED) {
+            if ((header & TAG_MASK) != TAG_UNLOCKED) {
                 return false;
             }
-            if (unsafe.compareAndSetLong(object, 0L, header, header & ~((long) MASK << SHIFT))) {
+            if (unsafe.compareAndSetLong(
+                    object, 0L, header, header & ~((long) HASH_MASK << HASH_SHIFT))) {
                 return true;
             }
         }
     }
 
-    private static boolean isOfJdk(Class<?> type) {
+    private static boolean isJdkClass(Class<?> type) {
         var loader = type.getClassLoader();
         return loader == null || loader == ClassLoaders.platformClassLoader();
     }
@@ -100,14 +101,14 @@ public final class HashCodes {
     /// A lambda of the JDK that captures nothing, such as `Function.identity()`, exists once per
     /// JVM.
     private static boolean isSharedLambda(Class<?> type) {
-        return type.isHidden() && isOfJdk(type) && type.getDeclaredFields().length == 0;
+        return type.isHidden() && isJdkClass(type) && type.getDeclaredFields().length == 0;
     }
 
     /// Whether this JVM's object header has the layout that this class assumes.
-    static boolean areKnown() {
+    static boolean isHeaderLayoutKnown() {
         var object = new Object();
         int code = System.identityHashCode(object);
-        return code == (int) (Unsafe.getUnsafe().getLong(object, 0L) >>> SHIFT & MASK);
+        return code == (int) (Unsafe.getUnsafe().getLong(object, 0L) >>> HASH_SHIFT & HASH_MASK);
     }
 
     /// Calls the class's `hashCode` override, or else returns the deterministic identity hash code.
@@ -120,37 +121,37 @@ public final class HashCodes {
     }
 
     private static int of(Object object) {
-        return Debugging.IS_ON ? underDebugger(object) : inHeader(object);
+        return Debugging.IS_ON ? hashUnderDebugger(object) : hashFromHeader(object);
     }
 
     /// Returns the code that the object would have if no debugger had seen it.
-    private static int underDebugger(Object object) {
+    private static int hashUnderDebugger(Object object) {
         var unsafe = Unsafe.getUnsafe();
         long header = unsafe.getLong(object, 0L);
-        if ((header & TAG) == IN_MONITOR) {
-            header = unsafe.getLong(header & ~TAG);
+        if ((header & TAG_MASK) == TAG_INFLATED) {
+            header = unsafe.getLong(header & ~TAG_MASK);
         }
-        int stored = inHeader(object);
-        if ((header >>> SHIFT & MASK) != 0 && DebuggerHashCodes.isHidden(stored)) {
+        int stored = hashFromHeader(object);
+        if ((header >>> HASH_SHIFT & HASH_MASK) != 0 && DebuggerHashCodes.isHidden(stored)) {
             var jvm = ProgramThreads.jvm();
             var type = object.getClass();
             if (isSharedLambda(type)) {
-                DebuggerHashCodes.replace(stored, mixed(common(type).hashCode()));
+                DebuggerHashCodes.replace(stored, mixBits(stableClassName(type).hashCode()));
             } else if (jvm != null) {
                 DebuggerHashCodes.replace(stored, jvm.hashCodes().next(type));
             }
         }
         DebuggerHashCodes.keep(stored);
-        return DebuggerHashCodes.visible(stored);
+        return DebuggerHashCodes.visibleCode(stored);
     }
 
     /// Returns the code in the header of an object, after assigning one if necessary.
-    private static int inHeader(Object object) {
+    private static int hashFromHeader(Object object) {
         long header = Unsafe.getUnsafe().getLong(object, 0L);
-        if ((header & TAG) == IN_MONITOR) {
-            return ofInflated(object, header & ~TAG);
+        if ((header & TAG_MASK) == TAG_INFLATED) {
+            return hashFromMonitor(object, header & ~TAG_MASK);
         }
-        int known = (int) (header >>> SHIFT & MASK);
+        int known = (int) (header >>> HASH_SHIFT & HASH_MASK);
         if (known != 0) {
             return known;
         }
@@ -160,22 +161,26 @@ public final class HashCodes {
         if (jvm == null && !isShared) {
             return System.identityHashCode(object);
         }
-        int code = isShared ? mixed(common(type).hashCode()) : jvm.hashCodes().next(type);
+        int code =
+                isShared ? mixBits(stableClassName(type).hashCode()) : jvm.hashCodes().next(type);
         return store(object, code) ? code : System.identityHashCode(object);
     }
 
     /// An object that was waited on, contended, or locked by a thread that paused has its header in
     /// the first word of its monitor (`ObjectMonitor::_metadata` in HotSpot). The JVM may deflate
     /// the monitor meanwhile, which moves the header back.
-    private static int ofInflated(Object object, long monitor) {
+    private static int hashFromMonitor(Object object, long monitor) {
         var unsafe = Unsafe.getUnsafe();
         long header = unsafe.getLong(monitor);
         var jvm = ProgramThreads.jvm();
-        if (jvm != null && (header & TAG) == UNLOCKED && (header >>> SHIFT & MASK) == 0) {
+        if (jvm != null
+                && (header & TAG_MASK) == TAG_UNLOCKED
+                && (header >>> HASH_SHIFT & HASH_MASK) == 0) {
             long code = jvm.hashCodes().next(object.getClass());
-            while ((header >>> SHIFT & MASK) == 0
-                    && unsafe.getLongVolatile(object, 0L) == (monitor | IN_MONITOR)
-                    && !unsafe.compareAndSetLong(null, monitor, header, header | code << SHIFT)) {
+            while ((header >>> HASH_SHIFT & HASH_MASK) == 0
+                    && unsafe.getLongVolatile(object, 0L) == (monitor | TAG_INFLATED)
+                    && !unsafe.compareAndSetLong(
+                            null, monitor, header, header | code << HASH_SHIFT)) {
                 header = unsafe.getLongVolatile(null, monitor);
             }
             store(object, code);
@@ -185,13 +190,15 @@ public final class HashCodes {
 
     /// Hashes a JDK enum constant by class name and ordinal. All programs share the constant, so
     /// its code must depend neither on a seed nor on the JVM's randomness.
-    private static int ofCommon(Enum<?> constant) {
-        return mixed(constant.getDeclaringClass().getName().hashCode() + constant.ordinal() * ODD);
+    private static int hashJdkEnum(Enum<?> constant) {
+        return mixBits(
+                constant.getDeclaringClass().getName().hashCode()
+                        + constant.ordinal() * GOLDEN_RATIO);
     }
 
-    private static int mixed(int number) {
+    private static int mixBits(int number) {
         int code = (number ^ number >>> 16) * 0x45D9_F3B;
-        code = (code ^ code >>> 16) & MASK;
+        code = (code ^ code >>> 16) & HASH_MASK;
         return code == 0 ? 1 : code;
     }
 
@@ -203,8 +210,8 @@ public final class HashCodes {
         if (object instanceof InstrumentingLoader) {
             fix(object, 1); // A program's loader is hashed when it is created, for its name.
         }
-        if (object instanceof Enum<?> constant && isOfJdk(object.getClass())) {
-            return ofCommon(constant);
+        if (object instanceof Enum<?> constant && isJdkClass(object.getClass())) {
+            return hashJdkEnum(constant);
         }
         return object instanceof Class<?> || object instanceof Module
                 ? object.hashCode()
@@ -222,7 +229,7 @@ public final class HashCodes {
     }
 
     /// Returns the name of a class, without the address suffix of a hidden class.
-    static String common(Class<?> type) {
+    static String stableClassName(Class<?> type) {
         var name = type.getName();
         int end = name.lastIndexOf('/');
         return end < 0 ? name : name.substring(0, end);
@@ -238,10 +245,10 @@ public final class HashCodes {
         }
 
         int next(Class<?> type) {
-            var name = common(type);
+            var name = stableClassName(type);
             int count = counts.getOrDefault(name, 0);
             counts.put(name, count + 1);
-            return mixed(seed ^ name.hashCode() + count * ODD);
+            return mixBits(seed ^ name.hashCode() + count * GOLDEN_RATIO);
         }
     }
 }

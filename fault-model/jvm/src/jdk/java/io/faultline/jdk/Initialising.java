@@ -17,21 +17,21 @@ public final class Initialising {
         return hasPrograms;
     }
 
-    static void beginWithPrograms() {
+    static void markProgramStarted() {
         hasPrograms = true;
     }
 
     /// Called on entry to a static initialiser.
     public static void begin() {
         if (hasPrograms) {
-            ProgramThreads.initialise();
+            ProgramThreads.enterInitialiser();
         }
     }
 
     /// Called on exit from a static initialiser.
     public static void end() {
         if (hasPrograms) {
-            ProgramThreads.initialised();
+            ProgramThreads.exitInitialiser();
         }
     }
 }

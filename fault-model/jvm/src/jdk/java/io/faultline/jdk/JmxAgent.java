@@ -7,15 +7,16 @@ import java.util.Map;
 /// `com.sun.management.jmxremote.port` property.
 public final class JmxAgent {
 
-    private static final String PORT = "com.sun.management.jmxremote.port";
-    private static final String CONFIG_FILE = "com.sun.management.config.file";
+    private static final String PORT_PROPERTY = "com.sun.management.jmxremote.port";
+    private static final String CONFIG_FILE_PROPERTY = "com.sun.management.config.file";
 
     private JmxAgent() {}
 
     /// Returns the task of a process's main thread.
     static Runnable before(Runnable main, Platform platform) {
         var properties = platform.properties();
-        if (!properties.containsKey(PORT) && !properties.containsKey(CONFIG_FILE)) {
+        if (!properties.containsKey(PORT_PROPERTY)
+                && !properties.containsKey(CONFIG_FILE_PROPERTY)) {
             return main;
         }
         return () -> {
@@ -29,10 +30,10 @@ public final class JmxAgent {
             var bootstrap = JdkReflection.type("sun.management.jmxremote.ConnectorBootstrap");
             var agent = JdkReflection.type("jdk.internal.agent.Agent");
             var settings =
-                    System.getProperty(CONFIG_FILE) == null
+                    System.getProperty(CONFIG_FILE_PROPERTY) == null
                             ? System.getProperties()
                             : JdkReflection.call(agent, "loadManagementProperties");
-            if (((Map<?, ?>) settings).get(PORT) instanceof String port) {
+            if (((Map<?, ?>) settings).get(PORT_PROPERTY) instanceof String port) {
                 JdkReflection.call(bootstrap, "startRemoteConnectorServer", port, settings);
             }
         } catch (AssertionError wrapper) {

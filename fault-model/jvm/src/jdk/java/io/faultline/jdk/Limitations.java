@@ -18,7 +18,7 @@ public final class Limitations {
     private static final long EXIT_WINDOW = 5_000_000_000L;
 
     /// Bounds the search through causes and suppressed exceptions, and the refusals that are kept.
-    private static final int MOST = 64;
+    private static final int MAX_TRACKED = 64;
 
     /// The kind of refused feature, which determines how a process fails without it.
     public enum Kind {
@@ -67,8 +67,8 @@ public final class Limitations {
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {
             var refusals = jvm.limitations().refusals;
-            if (refusals.size() == MOST) {
-                refusals.remove(MOST / 2);
+            if (refusals.size() == MAX_TRACKED) {
+                refusals.remove(MAX_TRACKED / 2);
             }
             refusals.add(new Refused(kind, reason, thrown, jvm.nanoTime()));
         }
@@ -76,9 +76,9 @@ public final class Limitations {
     }
 
     /// Reports the refusal, if any, that caused an uncaught exception.
-    public void uncaught(Throwable thrown) {
+    public void onUncaughtException(Throwable thrown) {
         var cause = causeOf(thrown);
-        report(cause == null ? recent(Kind.TOOL) : cause, true);
+        report(cause == null ? recentRefusal(Kind.TOOL) : cause, true);
     }
 
     /// An exception has left a static initialiser, so the class is unusable.
@@ -92,22 +92,22 @@ public final class Limitations {
     }
 
     /// The program has called a native method that no loaded library defines.
-    public void calledUnlinkedMethod() {
-        report(last(Kind.LIBRARY), false);
+    public void onUnlinkedMethodCall() {
+        report(lastRefusal(Kind.LIBRARY), false);
     }
 
     /// The program exits by itself, with an error.
-    void exitsWithError() {
-        var library = recent(Kind.LIBRARY);
-        report(library == null ? recent(Kind.TOOL) : library, true);
+    void onErrorExit() {
+        var library = recentRefusal(Kind.LIBRARY);
+        report(library == null ? recentRefusal(Kind.TOOL) : library, true);
     }
 
-    private Refused recent(Kind kind) {
-        var last = last(kind);
+    private Refused recentRefusal(Kind kind) {
+        var last = lastRefusal(kind);
         return last != null && jvm.nanoTime() - last.time <= EXIT_WINDOW ? last : null;
     }
 
-    private Refused last(Kind kind) {
+    private Refused lastRefusal(Kind kind) {
         for (var refused : refusals.reversed()) {
             if (refused.kind == kind) {
                 return refused;
@@ -121,7 +121,7 @@ public final class Limitations {
         if (refusals.isEmpty()) {
             return null;
         }
-        var chain = chain(thrown);
+        var chain = exceptionChain(thrown);
         for (var refused : refusals.reversed()) {
             for (var link : chain) {
                 if (link == refused.thrown) {
@@ -131,17 +131,17 @@ public final class Limitations {
         }
         for (var link : chain) {
             if (link instanceof UnsatisfiedLinkError) {
-                return last(Kind.LIBRARY) == null
-                        ? last(Kind.OPTIONAL_LIBRARY)
-                        : last(Kind.LIBRARY);
+                return lastRefusal(Kind.LIBRARY) == null
+                        ? lastRefusal(Kind.OPTIONAL_LIBRARY)
+                        : lastRefusal(Kind.LIBRARY);
             }
         }
         return null;
     }
 
-    private static List<Throwable> chain(Throwable thrown) {
+    private static List<Throwable> exceptionChain(Throwable thrown) {
         var chain = new ArrayList<>(List.of(thrown));
-        for (int i = 0; i < chain.size() && chain.size() < MOST; i++) {
+        for (int i = 0; i < chain.size() && chain.size() < MAX_TRACKED; i++) {
             var link = chain.get(i);
             if (link.getCause() != null) {
                 chain.add(link.getCause());
@@ -158,7 +158,7 @@ public final class Limitations {
         refused.isNeeded = true;
         refused.isFatal = isFatal;
         jvm.outside(() -> {
-            jvm.platform().needed(refused.reason, isFatal);
+            jvm.platform().onRefusedFeatureNeeded(refused.reason, isFatal);
             return null;
         });
     }

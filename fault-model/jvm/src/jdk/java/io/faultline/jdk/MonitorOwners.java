@@ -9,23 +9,23 @@ public final class MonitorOwners {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    private static final int TAG = 3;
+    private static final int TAG_MASK = 3;
     private static final int UNLOCKED = 1;
     private static final int INFLATED = 2;
 
     /// `ObjectMonitor::NO_OWNER`, `ANONYMOUS_OWNER` and `DEFLATER_MARKER`. Other values are thread
     /// ids.
-    private static final long NONE = 0;
+    private static final long NO_OWNER = 0;
 
     /// The owner took the monitor before it was inflated, and only its own stack records that.
-    public static final long ANONYMOUS = 1;
+    public static final long ANONYMOUS_OWNER = 1;
 
-    private static final long DEFLATING = 2;
+    private static final long DEFLATER_MARKER = 2;
 
     /// `ObjectMonitor::_owner` follows a padding whose size depends on the processor.
-    private static final int LAST_OFFSET = 256;
+    private static final int MAX_OWNER_OFFSET = 256;
 
-    private static final long OWNER = findOwnerOffset();
+    private static final long OWNER_OFFSET = findOwnerOffset();
 
     private MonitorOwners() {}
 
@@ -33,7 +33,7 @@ public final class MonitorOwners {
     private static long findOwnerOffset() {
         var probe = new Object();
         boolean isInterrupted = false;
-        long id = ProgramThreads.monitorId();
+        long id = ProgramThreads.monitorOwnerId();
         synchronized (probe) {
             try {
                 probe.wait(1);
@@ -45,9 +45,9 @@ public final class MonitorOwners {
             }
             long header = UNSAFE.getLongVolatile(probe, 0L);
             for (long at = Long.BYTES;
-                    (header & TAG) == INFLATED && at <= LAST_OFFSET;
+                    (header & TAG_MASK) == INFLATED && at <= MAX_OWNER_OFFSET;
                     at += Long.BYTES) {
-                if (UNSAFE.getLong((header & ~TAG) + at) == id) {
+                if (UNSAFE.getLong((header & ~TAG_MASK) + at) == id) {
                     return at;
                 }
             }
@@ -56,14 +56,14 @@ public final class MonitorOwners {
     }
 
     /// Whether this JVM keeps the owner where this class can find it.
-    static boolean areKnown() {
-        return OWNER > 0;
+    static boolean isOwnerOffsetKnown() {
+        return OWNER_OFFSET > 0;
     }
 
     /// Whether entering a monitor would block the calling thread.
     public static boolean isHeldByOther(Object monitor) {
         long owner = owner(monitor);
-        return owner != NONE && owner != DEFLATING && !Thread.holdsLock(monitor);
+        return owner != NO_OWNER && owner != DEFLATER_MARKER && !Thread.holdsLock(monitor);
     }
 
     /// Whether a monitor is inflated, and names a thread as its owner.
@@ -75,10 +75,10 @@ public final class MonitorOwners {
     public static long owner(Object monitor) {
         while (true) {
             long header = UNSAFE.getLongVolatile(monitor, 0L);
-            if ((header & TAG) != INFLATED) {
-                return (header & TAG) == UNLOCKED ? NONE : ANONYMOUS;
+            if ((header & TAG_MASK) != INFLATED) {
+                return (header & TAG_MASK) == UNLOCKED ? NO_OWNER : ANONYMOUS_OWNER;
             }
-            long owner = UNSAFE.getLongVolatile(null, (header & ~TAG) + OWNER);
+            long owner = UNSAFE.getLongVolatile(null, (header & ~TAG_MASK) + OWNER_OFFSET);
             // The JVM may have deflated and freed the monitor meanwhile.
             if (UNSAFE.getLongVolatile(monitor, 0L) == header) {
                 return owner;

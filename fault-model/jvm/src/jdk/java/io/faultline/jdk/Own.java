@@ -15,15 +15,15 @@ public final class Own {
     /// such fields before it can use reflection.
     private static final class Makers {
 
-        private static final SortedMap<String, Method> BY_FIELD = all();
+        private static final SortedMap<String, Method> BY_FIELD = findFactories();
 
         /// Sorted by field name.
-        private static final Method[] ALL = BY_FIELD.values().toArray(Method[]::new);
+        private static final Method[] FACTORIES = BY_FIELD.values().toArray(Method[]::new);
 
         /// Stands for a null value, since an empty slot means that the field is not initialised.
         private static final Object NULL = new Object();
 
-        private static SortedMap<String, Method> all() {
+        private static SortedMap<String, Method> findFactories() {
             var makers = new TreeMap<String, Method>();
             for (var method : OwnFields.class.getDeclaredMethods()) {
                 for (var field : method.getAnnotationsByType(OwnField.class)) {
@@ -36,15 +36,15 @@ public final class Own {
 
     /// Allocates the slots for one program. This also initialises the factory table, which must
     /// happen outside any program.
-    static Object[] fields() {
-        var fields = new Object[Makers.ALL.length + 1];
-        fields[Makers.ALL.length] = new ProcessStatics();
+    static Object[] allocateSlots() {
+        var fields = new Object[Makers.FACTORIES.length + 1];
+        fields[Makers.FACTORIES.length] = new ProcessStatics();
         return fields;
     }
 
     /// Returns the fields that a process initialises with the JDK's own code.
     static ProcessStatics statics(SimulatedJvm jvm) {
-        var fields = jvm.fields();
+        var fields = jvm.staticFieldCopies();
         return (ProcessStatics) fields[fields.length - 1];
     }
 
@@ -59,9 +59,9 @@ public final class Own {
         if (jvm == null) {
             return ofJvm;
         }
-        var values = jvm.fields();
+        var values = jvm.staticFieldCopies();
         if (values[field] == null) {
-            var made = make(ofJvm, Makers.ALL[field]);
+            var made = createInitialValue(ofJvm, Makers.FACTORIES[field]);
             if (values[field] == null) { // The factory may have set the field.
                 values[field] = made == null ? Makers.NULL : made;
             }
@@ -69,7 +69,7 @@ public final class Own {
         return values[field] == Makers.NULL ? null : values[field];
     }
 
-    private static Object make(Object ofJvm, Method maker) {
+    private static Object createInitialValue(Object ofJvm, Method maker) {
         try {
             return maker.invoke(null, ofJvm);
         } catch (InvocationTargetException e) {
@@ -87,7 +87,7 @@ public final class Own {
         if (jvm == null) {
             return false;
         }
-        jvm.fields()[field] = value == null ? Makers.NULL : value;
+        jvm.staticFieldCopies()[field] = value == null ? Makers.NULL : value;
         return true;
     }
 }

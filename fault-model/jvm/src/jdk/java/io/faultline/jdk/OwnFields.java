@@ -133,7 +133,7 @@ public final class OwnFields {
     @OwnField("sun.net.www.http.HttpClient.kac")
     @OwnField("sun.net.www.protocol.http.AuthenticationInfo.requests")
     static Object empty(Object ofJvm) {
-        return JdkReflection.make(ofJvm.getClass());
+        return JdkReflection.newInstance(ofJvm.getClass());
     }
 
     @OwnField("java.io.DeleteOnExitHook.files")
@@ -181,7 +181,7 @@ public final class OwnFields {
     @OwnField("jdk.internal.random.Xoroshiro128PlusPlus.defaultGen")
     @OwnField("jdk.internal.random.Xoshiro256PlusPlus.DEFAULT_GEN")
     static AtomicLong seed(Object ofJvm) {
-        return new AtomicLong(ProgramThreads.jvm().chance());
+        return new AtomicLong(ProgramThreads.jvm().randomLong());
     }
 
     /// Backs `Math.random()` and `Collections.shuffle(list)`.
@@ -189,12 +189,12 @@ public final class OwnFields {
     @OwnField("java.lang.StrictMath$RandomNumberGeneratorHolder.randomNumberGenerator")
     @OwnField("java.util.Collections.r")
     static Random random(Object ofJvm) {
-        return new Random(ProgramThreads.jvm().chance());
+        return new Random(ProgramThreads.jvm().randomLong());
     }
 
     @OwnField("java.util.concurrent.ForkJoinPool.common")
     static ForkJoinPool commonPool(Object ofJvm) {
-        return ProgramPools.common();
+        return ProgramPools.createCommonPool();
     }
 
     @OwnField("java.util.concurrent.CompletableFuture.ASYNC_POOL")

@@ -17,7 +17,7 @@ public final class PreemptionPoints {
     private static Object target;
 
     /// The number of points in [#target] to pass first.
-    private static int remaining;
+    private static int remainingPoints;
 
     private PreemptionPoints() {}
 
@@ -35,14 +35,14 @@ public final class PreemptionPoints {
             return;
         }
         afterCall(); // The collection has called back, or has thrown an exception.
-        if (scheduler.isDue(site)) {
+        if (scheduler.isPreemptionDue(site)) {
             var inner = UnsynchronizedObjects.stateOf(receiver);
             int depth = inner == null ? -1 : scheduler.depthInCall();
             if (depth < 0) {
                 scheduler.preempt();
             } else {
                 target = inner;
-                remaining = depth;
+                remainingPoints = depth;
             }
         }
     }
@@ -64,12 +64,12 @@ public final class PreemptionPoints {
     @SuppressWarnings("PMD.CompareObjectsWithEquals")
     public static void inside(Object object) {
         if (object == target) {
-            insideTarget();
+            onPointInTarget();
         }
     }
 
-    private static void insideTarget() {
-        if (--remaining < 0) {
+    private static void onPointInTarget() {
+        if (--remainingPoints < 0) {
             afterCall();
         }
     }

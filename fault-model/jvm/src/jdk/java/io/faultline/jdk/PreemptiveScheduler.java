@@ -12,61 +12,61 @@ import java.util.SplittableRandom;
 abstract sealed class PreemptiveScheduler permits RandomScheduler, PriorityScheduler {
 
     /// One process in this many has spurious wake-ups, in one of this many waits.
-    private static final int SPURIOUS = 4;
+    private static final int SPURIOUS_WAKE_UP_ONE_IN = 4;
 
     /// A deferred preemption passes fewer than `1 << DEPTH_BITS` points inside a call.
     private static final int DEPTH_BITS = 5;
 
     /// A pinned thread skips one more point after this many failed preemptions.
-    private static final int BACKOFF = 8;
+    private static final int FAILURES_PER_SKIP = 8;
 
     final SimulatedJvm jvm;
     final SplittableRandom random;
     private final boolean wakesSpuriously;
-    private final Set<String> reported = new HashSet<>();
-    private int failures;
-    private int skipped;
+    private final Set<String> reportedLocations = new HashSet<>();
+    private int failedPreemptions;
+    private int pointsToSkip;
 
     PreemptiveScheduler(SimulatedJvm jvm, SplittableRandom random) {
         this.jvm = jvm;
         this.random = random;
-        this.wakesSpuriously = random.nextInt(SPURIOUS) == 0;
+        this.wakesSpuriously = random.nextInt(SPURIOUS_WAKE_UP_ONE_IN) == 0;
     }
 
     /// Lets the seed choose the scheduler of a new process.
     ///
     /// @return null without `preemptEvery`; no random number is consumed then
     static PreemptiveScheduler choose(SimulatedJvm jvm) {
-        int distance = jvm.platform().stepsUntilInterruption();
+        int distance = jvm.platform().pointsUntilPreemption();
         if (distance < 0) {
             return null;
         }
-        var random = new SplittableRandom(jvm.platform().chance());
+        var random = new SplittableRandom(jvm.platform().randomLong());
         return random.nextBoolean()
                 ? new RandomScheduler(jvm, random)
                 : new PriorityScheduler(jvm, random, distance);
     }
 
     /// A thread has become runnable.
-    abstract void ready(Runnable step);
+    abstract void onRunnable(Runnable step);
 
     /// The running thread has stopped without blocking.
     ///
     /// @param nanos how long it pauses
-    abstract void paused(Runnable step, long nanos);
+    abstract void onPaused(Runnable step, long nanos);
 
     /// A thread has terminated.
-    abstract void ended(Runnable step);
+    abstract void onTerminated(Runnable step);
 
     /// Counts a point, and returns whether the running thread is to be preempted there.
     abstract boolean preemptsAt(int site);
 
     /// How long a preempted thread pauses, in nanoseconds.
-    abstract long pause();
+    abstract long pauseNanos();
 
-    final boolean isDue(int site) {
-        if (skipped > 0) {
-            skipped--;
+    final boolean isPreemptionDue(int site) {
+        if (pointsToSkip > 0) {
+            pointsToSkip--;
             return false;
         }
         return preemptsAt(site);
@@ -75,15 +75,15 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
     /// Preempts the running thread. That fails in a static initialiser and under a native frame.
     /// Attempts are expensive, so they become rarer while they fail.
     final void preempt() {
-        if (!jvm.interrupt(pause(), false)) {
-            skipped = ++failures / BACKOFF;
+        if (!jvm.pauseCurrentThread(pauseNanos(), false)) {
+            pointsToSkip = ++failedPreemptions / FAILURES_PER_SKIP;
         }
     }
 
     /// Another thread is about to run.
-    final void switched() {
-        failures = 0;
-        skipped = 0;
+    final void onContextSwitch() {
+        failedPreemptions = 0;
+        pointsToSkip = 0;
     }
 
     /// How many points inside a collection to pass before preempting; -1 to preempt before the
@@ -95,18 +95,18 @@ abstract sealed class PreemptiveScheduler permits RandomScheduler, PrioritySched
 
     /// Records a spurious wake-up of the running thread, once for each line of the program.
     final void reportWakeUp() {
-        var location = StuckThreads.line(Thread.currentThread());
-        if (reported.add(location)) {
+        var location = StuckThreads.topApplicationFrame(Thread.currentThread());
+        if (reportedLocations.add(location)) {
             var thread = Thread.currentThread().getName();
             ProgramThreads.outside(() -> {
-                jvm.platform().wokeSpuriously(thread, location);
+                jvm.platform().onSpuriousWakeUp(thread, location);
                 return null;
             });
         }
     }
 
     /// Whether the wait that begins now returns spuriously.
-    final boolean wakesNow() {
-        return wakesSpuriously && random.nextInt(SPURIOUS) == 0;
+    final boolean shouldWakeSpuriously() {
+        return wakesSpuriously && random.nextInt(SPURIOUS_WAKE_UP_ONE_IN) == 0;
     }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 /// files of the real machine.
 public final class PreferenceFiles {
 
-    private static final String PREFERENCES = "java.util.prefs.FileSystemPreferences";
+    private static final String PREFERENCES_CLASS = "java.util.prefs.FileSystemPreferences";
 
     private static final int ENOENT = 2;
 
@@ -17,7 +17,7 @@ public final class PreferenceFiles {
     /// process itself.
     ///
     /// @return a handle, which is 0 on failure, and `errno`
-    @InPlaceOf(type = PREFERENCES, forPrograms = true)
+    @InPlaceOf(type = PREFERENCES_CLASS, forPrograms = true)
     public static int[] lockFile0(String name, int permissions, boolean isShared) {
         var file = new File(name);
         try {
@@ -28,13 +28,13 @@ public final class PreferenceFiles {
         }
     }
 
-    @InPlaceOf(type = PREFERENCES, forPrograms = true)
+    @InPlaceOf(type = PREFERENCES_CLASS, forPrograms = true)
     public static int unlockFile0(int handle) {
         return 0;
     }
 
     /// Leaves the mode unchanged: a simulated host has one user.
-    @InPlaceOf(type = PREFERENCES, forPrograms = true)
+    @InPlaceOf(type = PREFERENCES_CLASS, forPrograms = true)
     public static int chmod(String name, int permissions) {
         return new File(name).exists() ? 0 : ENOENT;
     }

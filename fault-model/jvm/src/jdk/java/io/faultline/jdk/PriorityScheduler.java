@@ -17,21 +17,21 @@ import java.util.TreeSet;
 ///   drawn from a logarithmic scale, so the length of the run does not matter. Every thread stalls
 ///   at such an instruction, which also exposes races among many threads that run the same code.
 /// - A thread that yields or uses up its [TimeSlice] drops to the lowest priority, and one that has
-///   been runnable for [#FAIRNESS] rises to the highest, so no thread starves.
+///   been runnable for [#MAX_STARVATION_NANOS] rises to the highest, so no thread starves.
 final class PriorityScheduler extends PreemptiveScheduler {
 
     /// How long a runnable thread is passed over at most, in nanoseconds. A thread that has not
     /// blocked for as long has no more change points, which bounds their cost in a hot loop.
-    private static final long FAIRNESS = 5_000_000;
+    private static final long MAX_STARVATION_NANOS = 5_000_000;
 
     /// The duration of a context switch, in nanoseconds.
-    private static final long SWITCH = 1_000;
+    private static final long CONTEXT_SWITCH_NANOS = 1_000;
 
     /// Change points are up to `1 << RATE_BITS` times rarer than `preemptEvery` specifies.
     private static final int RATE_BITS = 7;
 
     /// Initial priorities are between 0 and this.
-    private static final long PRIORITIES = 1L << 62;
+    private static final long MAX_INITIAL_PRIORITY = 1L << 62;
 
     /// The scheduler's record of a thread.
     private static final class Task {
@@ -39,7 +39,7 @@ final class PriorityScheduler extends PreemptiveScheduler {
         long priority;
 
         /// Its place in the order in which threads became runnable.
-        long arrival;
+        long arrivalOrder;
 
         long runnableSince;
         long lastBlocked;
@@ -54,15 +54,15 @@ final class PriorityScheduler extends PreemptiveScheduler {
 
     /// The runnable threads. One event that calls [#runNext] is pending for each.
     private final NavigableSet<Task> byArrival =
-            new TreeSet<>(Comparator.comparingLong(task -> task.arrival));
+            new TreeSet<>(Comparator.comparingLong(task -> task.arrivalOrder));
 
     private final NavigableSet<Task> byPriority =
             new TreeSet<>(
                     Comparator.<Task>comparingLong(task -> task.priority)
-                            .thenComparingLong(task -> task.arrival));
+                            .thenComparingLong(task -> task.arrivalOrder));
 
     /// The probability that an instruction is a change point.
-    private final double rate;
+    private final double changePointProbability;
 
     private final long salt;
 
@@ -70,9 +70,9 @@ final class PriorityScheduler extends PreemptiveScheduler {
     /// Otherwise it continues, so that it can start a whole group of threads first.
     private final boolean preemptsOnWakeUp;
 
-    private long arrivals;
-    private long lowest;
-    private long highest = PRIORITIES;
+    private long arrivalCount;
+    private long lowestPriority;
+    private long highestPriority = MAX_INITIAL_PRIORITY;
 
     // The state of the running thread.
     private long priority;
@@ -83,45 +83,47 @@ final class PriorityScheduler extends PreemptiveScheduler {
     /// @param distance a sample of the number of points between two random preemptions
     PriorityScheduler(SimulatedJvm jvm, SplittableRandom random, int distance) {
         super(jvm, random);
-        this.rate = 1 / ((distance + 1.0) * (2 << random.nextInt(RATE_BITS)));
+        this.changePointProbability = 1 / ((distance + 1.0) * (2 << random.nextInt(RATE_BITS)));
         this.salt = random.nextLong();
         this.preemptsOnWakeUp = random.nextBoolean();
     }
 
     @Override
-    void ready(Runnable step) {
-        var task = tasks.computeIfAbsent(step, _ -> new Task(step, random.nextLong(PRIORITIES)));
+    void onRunnable(Runnable step) {
+        var task =
+                tasks.computeIfAbsent(
+                        step, _ -> new Task(step, random.nextLong(MAX_INITIAL_PRIORITY)));
         task.lastBlocked = jvm.platform().nanoTime();
         isOutranked |= preemptsOnWakeUp && task.priority > priority;
         enqueue(task);
-        jvm.platform().ready(jvm.stretch(this::runNext, 0));
+        jvm.platform().scheduleRunnable(jvm.wrapStep(this::runNext, 0));
     }
 
     @Override
-    void paused(Runnable step, long nanos) {
+    void onPaused(Runnable step, long nanos) {
         var task = tasks.get(step);
         if (!keepsPriority) {
-            task.priority = --lowest;
+            task.priority = --lowestPriority;
         }
         Runnable resume =
                 () -> {
                     enqueue(task);
                     runNext();
                 };
-        if (nanos <= SWITCH) {
+        if (nanos <= CONTEXT_SWITCH_NANOS) {
             enqueue(task); // At once, or threads of lower priority could overtake it.
             resume = this::runNext;
         }
-        jvm.platform().after(nanos, jvm.stretch(resume, 0));
+        jvm.platform().after(nanos, jvm.wrapStep(resume, 0));
     }
 
     @Override
-    void ended(Runnable step) {
+    void onTerminated(Runnable step) {
         tasks.remove(step);
     }
 
     private void enqueue(Task task) {
-        task.arrival = arrivals++;
+        task.arrivalOrder = arrivalCount++;
         task.runnableSince = jvm.platform().nanoTime();
         byArrival.add(task);
         byPriority.add(task);
@@ -129,15 +131,15 @@ final class PriorityScheduler extends PreemptiveScheduler {
 
     private void runNext() {
         long now = jvm.platform().nanoTime();
-        boolean isStarving = now - byArrival.first().runnableSince > FAIRNESS;
+        boolean isStarving = now - byArrival.first().runnableSince > MAX_STARVATION_NANOS;
         var task = isStarving ? byArrival.first() : byPriority.last();
         byArrival.remove(task);
         byPriority.remove(task);
         if (isStarving) {
-            task.priority = ++highest;
+            task.priority = ++highestPriority;
         }
         priority = task.priority;
-        hasChangePoints = now - task.lastBlocked < FAIRNESS;
+        hasChangePoints = now - task.lastBlocked < MAX_STARVATION_NANOS;
         isOutranked = false;
         keepsPriority = false;
         TimeSlice.begin(task.lastBlocked);
@@ -146,7 +148,10 @@ final class PriorityScheduler extends PreemptiveScheduler {
 
     @Override
     boolean preemptsAt(int site) {
-        boolean changes = hasChangePoints && uniform(salt + site) < rate && isAnotherRunnable();
+        boolean changes =
+                hasChangePoints
+                        && uniform(salt + site) < changePointProbability
+                        && isAnotherRunnable();
         keepsPriority = isOutranked && !changes;
         isOutranked = false;
         return changes || keepsPriority;
@@ -161,11 +166,11 @@ final class PriorityScheduler extends PreemptiveScheduler {
 
     /// A thread whose monitor was released becomes runnable only after the current step.
     private boolean isAnotherRunnable() {
-        return !byArrival.isEmpty() || jvm.waiting().isAnyFree();
+        return !byArrival.isEmpty() || jvm.monitorWaiters().hasUnblockableThread();
     }
 
     @Override
-    long pause() {
-        return SWITCH;
+    long pauseNanos() {
+        return CONTEXT_SWITCH_NANOS;
     }
 }

@@ -7,43 +7,43 @@ import java.util.function.Supplier;
 /// exponentially distributed number of preemption points, and pauses it for a random time.
 final class RandomScheduler extends PreemptiveScheduler {
 
-    private static final long LONGEST_PAUSE = 50_000;
+    private static final long MAX_PAUSE_NANOS = 50_000;
 
-    private final Supplier<Integer> distance;
-    private int untilPreemption;
+    private final Supplier<Integer> intervalSampler;
+    private int pointsUntilPreemption;
 
     RandomScheduler(SimulatedJvm jvm, SplittableRandom random) {
         super(jvm, random);
-        this.distance = jvm.platform()::stepsUntilInterruption;
-        this.untilPreemption = distance.get();
+        this.intervalSampler = jvm.platform()::pointsUntilPreemption;
+        this.pointsUntilPreemption = intervalSampler.get();
     }
 
     @Override
-    void ready(Runnable step) {
-        jvm.platform().ready(jvm.stretch(step, jvm.platform().nanoTime()));
+    void onRunnable(Runnable step) {
+        jvm.platform().scheduleRunnable(jvm.wrapStep(step, jvm.platform().nanoTime()));
     }
 
     @Override
-    void paused(Runnable step, long nanos) {
-        jvm.platform().after(nanos, jvm.stretch(step, TimeSlice.begun()));
+    void onPaused(Runnable step, long nanos) {
+        jvm.platform().after(nanos, jvm.wrapStep(step, TimeSlice.lastBlockedAt()));
     }
 
     @Override
-    void ended(Runnable step) {
+    void onTerminated(Runnable step) {
         // It keeps no state for threads.
     }
 
     @Override
     boolean preemptsAt(int site) {
-        if (--untilPreemption >= 0) {
+        if (--pointsUntilPreemption >= 0) {
             return false;
         }
-        untilPreemption = ProgramThreads.outside(distance);
+        pointsUntilPreemption = ProgramThreads.outside(intervalSampler);
         return true;
     }
 
     @Override
-    long pause() {
-        return 1 + random.nextLong(LONGEST_PAUSE);
+    long pauseNanos() {
+        return 1 + random.nextLong(MAX_PAUSE_NANOS);
     }
 }

@@ -16,14 +16,16 @@ public final class Refusal {
         if (jvm != null) {
             refuse(
                     jvm,
-                    what(method) + ", which is not supported in virtual time; " + remedy(method));
+                    describeOperation(method)
+                            + ", which is not supported in virtual time; "
+                            + workaround(method));
         }
     }
 
     /// Ends the run in which a JNI library makes a call that cannot be simulated.
     ///
     /// @param why the reason and the remedy
-    public static void ofNativeCall(String function, String why) {
+    public static void refuseNativeCall(String function, String why) {
         refuse(ProgramThreads.jvm(), "runs native code that calls " + function + ": " + why);
     }
 
@@ -32,19 +34,19 @@ public final class Refusal {
                 StackWalker.getInstance()
                         .walk(frames ->
                                 frames.map(StackWalker.StackFrame::toStackTraceElement)
-                                        .filter(StuckThreads::isOfProgram)
+                                        .filter(StuckThreads::isApplicationFrame)
                                         .findFirst());
-        jvm.refuse(place.map(StackTraceElement::toString).orElse("the JDK") + " " + what);
+        jvm.abortRun(place.map(StackTraceElement::toString).orElse("the JDK") + " " + what);
     }
 
-    private static String what(String method) {
+    private static String describeOperation(String method) {
         if (method.startsWith("java.lang.Process")) {
             return "starts or looks up another process";
         }
         return "needs " + method;
     }
 
-    private static String remedy(String method) {
+    private static String workaround(String method) {
         if (method.startsWith("java.lang.Process")) {
             return ProgramProcess.launch() == null
                     ? "run the code under 'programs', where subprocesses are simulated"

@@ -18,7 +18,7 @@ final class RetainedHeapFinder {
     /// @param suspect the name of the host to measure first
     static Optional<GuestJvm.Retained> largest(List<SimulatedJvm> programs, String suspect) {
         var largest = new GuestJvm.Retained("", 0);
-        long used = collect();
+        long used = collectGarbage();
         var order =
                 Comparator.comparing(
                         (SimulatedJvm it) -> !it.platform().hostName().equals(suspect));
@@ -27,8 +27,8 @@ final class RetainedHeapFinder {
                 break;
             }
             AbandonedThreads.destroy(program.waitGraph().threads(), program.loader());
-            Arrays.fill(program.fields(), null);
-            long freed = used - collect();
+            Arrays.fill(program.staticFieldCopies(), null);
+            long freed = used - collectGarbage();
             used -= freed;
             if (freed > largest.bytes()) {
                 largest = new GuestJvm.Retained(program.platform().hostName(), freed);
@@ -38,7 +38,7 @@ final class RetainedHeapFinder {
     }
 
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // It is the measurement.
-    private static long collect() {
+    private static long collectGarbage() {
         RUNTIME.gc();
         return RUNTIME.totalMemory() - RUNTIME.freeMemory();
     }

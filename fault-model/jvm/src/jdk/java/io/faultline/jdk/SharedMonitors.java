@@ -17,9 +17,9 @@ import java.util.Map;
 public final class SharedMonitors {
 
     /// By the value of the shared object, since an identity hash code would be a random draw.
-    private final Map<Object, Substitute> ofValues = new HashMap<>();
+    private final Map<Object, Substitute> monitorsByValue = new HashMap<>();
 
-    private final Map<String, Object> ofClasses = new HashMap<>();
+    private final Map<String, Object> monitorsByClassName = new HashMap<>();
 
     /// @param shared is held strongly, so that no equal string can be interned in its place
     private record Substitute(Object shared, Object monitor) {}
@@ -27,7 +27,7 @@ public final class SharedMonitors {
     /// Returns the object that a `synchronized` block locks in place of its operand.
     @Hidden
     public static Object toEnter(Object operand) {
-        var jvm = mayBeShared(operand) ? ProgramThreads.anyJvm() : null;
+        var jvm = mayBeShared(operand) ? ProgramThreads.jvmEvenInInitialiser() : null;
         return jvm == null ? operand : jvm.sharedMonitors().substitute(operand);
     }
 
@@ -53,13 +53,13 @@ public final class SharedMonitors {
     @SuppressWarnings("PMD.CompareObjectsWithEquals") // An equal object has another monitor.
     private Object substitute(Object operand) {
         if (operand instanceof Class<?> type) {
-            ofClasses.putIfAbsent(type.getName(), new Object());
-            return ofClasses.get(type.getName());
+            monitorsByClassName.putIfAbsent(type.getName(), new Object());
+            return monitorsByClassName.get(type.getName());
         }
-        var substitute = ofValues.get(operand);
+        var substitute = monitorsByValue.get(operand);
         if (substitute == null) {
             substitute = new Substitute(canonical(operand), new Object());
-            ofValues.put(operand, substitute);
+            monitorsByValue.put(operand, substitute);
         }
         return substitute.shared == operand ? substitute.monitor : operand;
     }

@@ -38,26 +38,26 @@ import java.util.stream.Stream;
 /// thread into simulation events, through the [Platform].
 public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
-    private static final AtomicLong NUMBERS = new AtomicLong();
+    private static final AtomicLong PROCESS_COUNTER = new AtomicLong();
 
     /// The carrier threads that are blocked by a pinned program thread.
-    private static final Map<Thread, Staying> STAYING = new ConcurrentHashMap<>();
+    private static final Map<Thread, Staying> PINNED_WAITS = new ConcurrentHashMap<>();
 
     /// The processes of the current run, except terminated ones whose memory has been released.
     private static final List<SimulatedJvm> ALL = new ArrayList<>();
 
     /// The name of the host on which a thread ran last.
-    private static String lastRun;
+    private static String lastActiveHost;
 
     /// A program thread that waits while pinned to its carrier.
-    private record Staying(Thread thread, Platform.Stay stay) {}
+    private record Staying(Thread thread, Platform.Stay pinnedWait) {}
 
     /// The high bits of thread ids. The JVM identifies monitor owners by id, so ids must be unique
     /// across programs.
-    private final long number = NUMBERS.incrementAndGet() << Integer.SIZE;
+    private final long threadIdPrefix = PROCESS_COUNTER.incrementAndGet() << Integer.SIZE;
 
     /// The system properties that are copied from the real JVM, since they do not vary among runs.
-    private static final Pattern COMMON =
+    private static final Pattern INHERITED_PROPERTIES =
             Pattern.compile(
                     "java\\.(class\\.version|(runtime|specification|vendor|version)(\\..*)?)"
                         + "|java\\.vm\\.(name|vendor|version|specification\\..*)"
@@ -65,22 +65,22 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
                         + "|os\\.(arch|name)|sun\\.(arch|cpu|io|jnu)\\..*");
 
     /// The real wall-clock time at which the first program started in this JVM, in seconds.
-    private static final long BEGAN = System.currentTimeMillis() / 1000 - 1;
+    private static final long REAL_START_SECONDS = System.currentTimeMillis() / 1000 - 1;
 
     /// The exit code of a program that `SIGTERM` has ended.
-    private static final int TERMINATED = 143;
+    private static final int SIGTERM_EXIT_CODE = 143;
 
     private final Platform platform;
     private final String host;
 
     /// The most frequent platform calls, allocated once: until C2 compiles the caller, creating a
     /// capturing lambda costs more than reading the clock.
-    private final Supplier<Long> counted;
+    private final Supplier<Long> monotonicClock;
 
-    private final Supplier<Long> shown;
-    private final Supplier<Void> reading;
+    private final Supplier<Long> wallClock;
+    private final Supplier<Void> clockReadCharge;
 
-    private final MonitorWaiters waiting = new MonitorWaiters();
+    private final MonitorWaiters monitorWaiters = new MonitorWaiters();
 
     @SuppressWarnings("PMD.AvoidThreadGroup") // The JDK has every thread in one.
     private final ThreadGroup group = new ThreadGroup("main");
@@ -88,41 +88,41 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final Descriptors descriptors = new Descriptors();
     private final WeaklyReachable weaklyReachable = new WeaklyReachable();
     private final SharedMonitors sharedMonitors = new SharedMonitors();
-    private final StuckThreads stuck = new StuckThreads();
+    private final StuckThreads stuckThreadFinder = new StuckThreads();
     private final WaitGraph waitGraph = new WaitGraph();
     private final ProgramFailures failures = new ProgramFailures();
     private final Limitations limitations = new Limitations(this);
     private final ProcessDisk disk;
-    private final HostFileSystem folder;
+    private final HostFileSystem fileSystem;
     private final Output out = new Output(this, false);
     private final Output err = new Output(this, true);
-    private final Object[] fields = Own.fields();
+    private final Object[] staticFieldCopies = Own.allocateSlots();
     private final ClassLoader loader;
     private final HashCodes.Generator hashCodes;
-    private final Map<String, Integer> hidden = new HashMap<>();
-    private final Map<Long, Thread> living = new TreeMap<>();
-    private final long born;
+    private final Map<String, Integer> hiddenClassCounts = new HashMap<>();
+    private final Map<Long, Thread> liveThreads = new TreeMap<>();
+    private final long startNanos;
     private final long pid;
     private final PreemptiveScheduler scheduler;
     InputStream in = InputStream.nullInputStream();
-    private int pools;
+    private int poolCount;
     private int threads;
-    private int names;
-    private int working;
+    private int threadNameCount;
+    private int nonDaemonThreads;
     private int startedThreads;
     private int peakThreads;
-    private int status;
-    private boolean isEnding;
-    private boolean isOver;
+    private int exitStatus;
+    private boolean isExiting;
+    private boolean hasTerminated;
     private boolean isReleasing;
 
     /// How long the yielding thread pauses, in nanoseconds; 0 if no thread is yielding.
-    private long interruption;
+    private long pendingPauseNanos;
 
     private boolean isForced;
 
     static {
-        if (!HashCodes.areKnown() || !MonitorOwners.areKnown()) {
+        if (!HashCodes.isHeaderLayoutKnown() || !MonitorOwners.isOwnerOffsetKnown()) {
             throw new IllegalStateException(
                     "programs cannot run in virtual time on this JVM, because its object headers"
                             + " differ from those of JDK 25.0.3");
@@ -131,30 +131,30 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         if (Debugging.IS_ON) {
             DebuggerHashCodes.keepAll();
         }
-        Initialising.beginWithPrograms();
+        Initialising.markProgramStarted();
         GuestJvmHooks.jvm = ProgramThreads::jvm;
         GuestJvmHooks.end = SimulatedJvm::endAll;
-        GuestJvmHooks.stacks = SimulatedJvm::threadStacks;
-        GuestJvmHooks.dissect = () -> RetainedHeapFinder.largest(ALL, lastRun);
+        GuestJvmHooks.threadStacks = SimulatedJvm::threadStacks;
+        GuestJvmHooks.findLargestRetainer = () -> RetainedHeapFinder.largest(ALL, lastActiveHost);
     }
 
     private SimulatedJvm(Platform platform, ClassLoader loader) {
         super(1);
         this.platform = platform;
         this.host = platform.hostName();
-        this.counted = platform::nanoTime;
-        this.shown = platform::epochNanos;
-        this.reading =
+        this.monotonicClock = platform::nanoTime;
+        this.wallClock = platform::epochNanos;
+        this.clockReadCharge =
                 () -> {
-                    platform.work(Clocks.READING);
+                    platform.chargeCpuTime(Clocks.CLOCK_READ_NANOS);
                     return null;
                 };
         this.loader = loader;
         this.disk = platform.disk() == null ? null : new ProcessDisk(platform.disk());
-        this.folder = platform.folder() == null ? null : outside(platform.folder());
-        this.born = platform.nanoTime();
-        this.pid = 1000 + (platform.chance() >>> 1) % 30_000;
-        this.hashCodes = new HashCodes.Generator(platform.chance());
+        this.fileSystem = platform.fileSystem() == null ? null : outside(platform.fileSystem());
+        this.startNanos = platform.nanoTime();
+        this.pid = 1000 + (platform.randomLong() >>> 1) % 30_000;
+        this.hashCodes = new HashCodes.Generator(platform.randomLong());
         HashCodes.fix(group, 2);
         this.scheduler = PreemptiveScheduler.choose(this);
     }
@@ -172,33 +172,33 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     /// Called by [GuestJvm#endAll].
     private static void endAll() {
-        ALL.forEach(jvm -> jvm.isOver = true);
+        ALL.forEach(jvm -> jvm.hasTerminated = true);
         release();
         ALL.forEach(jvm -> AbandonedThreads.empty(jvm.threads()));
         ALL.clear();
-        STAYING.clear();
+        PINNED_WAITS.clear();
         ClassInitialisers.reset();
-        ProgramThreads.forget();
+        ProgramThreads.clearRunningThread();
         PreemptionPoints.reset();
-        ProgramManagement.forget();
+        ProgramManagement.clearFlightRecorderBean();
     }
 
     /// Called by [GuestJvm#threadStacks].
     private static List<ThreadStack> threadStacks() {
         return ALL.stream()
-                .filter(jvm -> !jvm.isOver)
+                .filter(jvm -> !jvm.hasTerminated)
                 .flatMap(jvm -> ThreadStacks.of(jvm.host, jvm.waitGraph.threads()).stream())
                 .toList();
     }
 
     /// Frees the memory of terminated programs.
     private static void release() {
-        ALL.removeIf(jvm -> jvm.isOver && jvm.letsGo());
+        ALL.removeIf(jvm -> jvm.hasTerminated && jvm.releaseThreads());
         BeanListeners.release();
         NativeProcess.release();
     }
 
-    private boolean letsGo() {
+    private boolean releaseThreads() {
         isReleasing = true;
         boolean isAll = AbandonedThreads.release(threads());
         isReleasing = false;
@@ -230,28 +230,28 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// Returns a new thread id, unique in the JVM.
-    public long nextThread() {
-        return number | ++threads;
+    public long nextThreadId() {
+        return threadIdPrefix | ++threads;
     }
 
-    /// Whether a thread id came from [#nextThread], of any process.
+    /// Whether a thread id came from [#nextThreadId], of any process.
     public static boolean isProgramThreadId(long id) {
         return id >>> Integer.SIZE != 0;
     }
 
     /// Returns the next default thread name.
     public String nextThreadName() {
-        return "Thread-" + names++;
+        return "Thread-" + threadNameCount++;
     }
 
     /// Returns the number of the next thread pool.
-    public int nextPool() {
-        return pools++;
+    public int nextPoolNumber() {
+        return poolCount++;
     }
 
     /// The private copies of [static JDK fields][Own].
-    Object[] fields() {
-        return fields;
+    Object[] staticFieldCopies() {
+        return staticFieldCopies;
     }
 
     /// The application class loader.
@@ -260,8 +260,8 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// Returns 64 seeded random bits.
-    public long chance() {
-        return ProgramThreads.outside(platform::chance);
+    public long randomLong() {
+        return ProgramThreads.outside(platform::randomLong);
     }
 
     /// Returns the initial system properties.
@@ -270,9 +270,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     Properties properties(Properties ofJvm) {
         var all = new Properties();
         ofJvm.stringPropertyNames().stream()
-                .filter(name -> COMMON.matcher(name).matches())
+                .filter(name -> INHERITED_PROPERTIES.matcher(name).matches())
                 .forEach(name -> all.setProperty(name, ofJvm.getProperty(name)));
-        var home = folder == null ? ofJvm.getProperty("java.home") : HostFileSystem.JAVA_HOME;
+        var home = fileSystem == null ? ofJvm.getProperty("java.home") : HostFileSystem.JAVA_HOME;
         all.setProperty("java.home", home);
         all.setProperty("sun.boot.library.path", home + "/lib");
         all.setProperty("sun.java.launcher", "SUN_STANDARD");
@@ -310,18 +310,18 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
             }
 
             @Override
-            public void expectLinks() {
-                folder.expectLinks();
+            public void beforeSymlinkCreation() {
+                folder.beforeSymlinkCreation();
             }
 
             @Override
-            public String seen(String real) {
-                return folder.seen(real);
+            public String visiblePath(String real) {
+                return folder.visiblePath(real);
             }
 
             @Override
-            public boolean isOwn(String real) {
-                return folder.isOwn(real);
+            public boolean isModifiable(String real) {
+                return folder.isModifiable(real);
             }
         };
     }
@@ -332,25 +332,25 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// The private file system root; null if the process sees the real machine's files.
-    public HostFileSystem folder() {
-        return folder;
+    public HostFileSystem fileSystem() {
+        return fileSystem;
     }
 
     /// Reads the host's monotonic clock.
     long nanoTime() {
-        return ProgramThreads.outside(counted);
+        return ProgramThreads.outside(monotonicClock);
     }
 
     /// Whether a file timestamp must have come from the real machine's clock.
     ///
     /// @param time in seconds since 1970
-    public boolean isReal(long time) {
-        return time - ProgramProcess.startDateOffset() >= BEGAN;
+    public boolean isRealTimestamp(long time) {
+        return time - ProgramProcess.startDateOffset() >= REAL_START_SECONDS;
     }
 
     /// The uptime of the process by its host's clock, in nanoseconds.
-    public long age() {
-        return nanoTime() - born;
+    public long uptimeNanos() {
+        return nanoTime() - startNanos;
     }
 
     /// The simulated process id.
@@ -360,18 +360,18 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     /// Reads the host's wall clock, in nanoseconds since 1970.
     public long epochNanos() {
-        return ProgramThreads.outside(shown);
+        return ProgramThreads.outside(wallClock);
     }
 
     /// Charges the CPU time of one clock read.
     void read() {
-        ProgramThreads.outside(reading);
+        ProgramThreads.outside(clockReadCharge);
     }
 
     /// Charges CPU time for the calling thread.
-    void work(long nanos) {
+    void chargeCpuTime(long nanos) {
         ProgramThreads.outside(() -> {
-            platform.work(nanos);
+            platform.chargeCpuTime(nanos);
             return null;
         });
     }
@@ -390,9 +390,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// Writes to the output of the Antithesis SDK.
-    public void sdkOutput(byte[] text) {
+    public void writeSdkOutput(byte[] text) {
         ProgramThreads.outside(() -> {
-            platform.sdkOutput(text);
+            platform.writeSdkOutput(text);
             return null;
         });
     }
@@ -410,12 +410,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// @param isAskedFor whether the thread yields voluntarily
     /// @return whether the thread paused
     @SuppressWarnings("PMD.UnusedAssignment") // The JDK calls `execute` in between.
-    boolean interrupt(long nanos, boolean isAskedFor) {
+    boolean pauseCurrentThread(long nanos, boolean isAskedFor) {
         isForced = !isAskedFor;
-        interruption = nanos;
+        pendingPauseNanos = nanos;
         Thread.yield();
-        boolean hasPaused = interruption == 0;
-        interruption = 0;
+        boolean hasPaused = pendingPauseNanos == 0;
+        pendingPauseNanos = 0;
         return hasPaused;
     }
 
@@ -425,15 +425,15 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// A thread has terminated, and will not submit this step again.
-    public void forget(Runnable step) {
+    public void onStepTerminated(Runnable step) {
         if (scheduler != null) {
-            scheduler.ended(step);
+            scheduler.onTerminated(step);
         }
     }
 
     /// Whether the running thread is being preempted, as opposed to yielding voluntarily.
-    public boolean isForcing() {
-        return isForced && interruption > 0;
+    public boolean isPreempting() {
+        return isForced && pendingPauseNanos > 0;
     }
 
     HashCodes.Generator hashCodes() {
@@ -441,9 +441,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// Returns the next sequence number for hidden classes with this name.
-    public int nextHidden(String name) {
-        int count = hidden.getOrDefault(name, 0);
-        hidden.put(name, count + 1);
+    public int nextHiddenClassNumber(String name) {
+        int count = hiddenClassCounts.getOrDefault(name, 0);
+        hiddenClassCounts.put(name, count + 1);
         return count;
     }
 
@@ -453,17 +453,17 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
             step.run();
             return;
         }
-        long nanos = interruption;
-        interruption = 0;
+        long nanos = pendingPauseNanos;
+        pendingPauseNanos = 0;
         ProgramThreads.outside(() -> {
             if (scheduler != null && nanos > 0) {
-                scheduler.paused(step, nanos);
+                scheduler.onPaused(step, nanos);
             } else if (scheduler != null) {
-                scheduler.ready(step);
+                scheduler.onRunnable(step);
             } else if (nanos > 0) {
-                platform.after(nanos, new Stretch(step, TimeSlice.begun()));
+                platform.after(nanos, new Stretch(step, TimeSlice.lastBlockedAt()));
             } else {
-                platform.ready(new Stretch(step, platform.nanoTime()));
+                platform.scheduleRunnable(new Stretch(step, platform.nanoTime()));
             }
             return null;
         });
@@ -479,7 +479,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Wraps a step in an event of this process.
     ///
     /// @param since when the thread last blocked
-    Platform.Step stretch(Runnable step, long since) {
+    Platform.Step wrapStep(Runnable step, long since) {
         return new Stretch(step, since);
     }
 
@@ -496,71 +496,73 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
         @Override
         public void run() {
-            if (!isOver && !GuestJvmHooks.isFrozen) {
-                lastRun = host;
+            if (!hasTerminated && !GuestJvmHooks.isFrozen) {
+                lastActiveHost = host;
                 TimeSlice.begin(since);
                 PreemptionPoints.reset();
                 if (scheduler != null) {
-                    scheduler.switched();
+                    scheduler.onContextSwitch();
                 }
                 step.run();
-                waiting.handOver();
+                monitorWaiters.unblockWaiters();
             }
         }
 
         @Override
-        public String obstacle(Platform.Stall stall) {
+        public String explainStall(Platform.Stall stall) {
             // A thread at a breakpoint looks like one that is stuck.
-            return Debugging.IS_ON ? null : ProgramThreads.obstacle(stall);
+            return Debugging.IS_ON ? null : ProgramThreads.explainStall(stall);
         }
     }
 
     /// Blocks a pinned thread together with its carrier, while the simulation continues.
     ///
     /// @param nanos the timeout; 0 for none
-    public void stay(Thread thread, long nanos) {
+    public void waitPinned(Thread thread, long nanos) {
         ProgramThreads.outside(() -> {
             var carrier = Thread.currentThread();
-            var staying = new Staying(thread, platform.stay());
-            STAYING.put(carrier, staying);
+            var staying = new Staying(thread, platform.beginPinnedWait());
+            PINNED_WAITS.put(carrier, staying);
             if (nanos > 0) {
-                schedule(() -> leave(carrier, staying), nanos, TimeUnit.NANOSECONDS);
+                schedule(() -> endPinnedWait(carrier, staying), nanos, TimeUnit.NANOSECONDS);
             }
-            waiting.handOver(); // This step reaches its own handOver only after the wait.
+            monitorWaiters
+                    .unblockWaiters(); // This step reaches its own handOver only after the wait.
             ClassInitialisers.countSuspended(1);
-            staying.stay.await();
+            staying.pinnedWait.await();
             ClassInitialisers.countSuspended(-1);
-            if (isOver) {
-                platform.stay().await(); // The process has ended meanwhile; nothing ends this wait.
+            if (hasTerminated) {
+                platform.beginPinnedWait()
+                        .await(); // The process has ended meanwhile; nothing ends this wait.
             }
             return null;
         });
     }
 
-    private static void leave(Thread carrier, Staying staying) {
-        if (STAYING.remove(carrier, staying)) {
-            staying.stay.end();
+    private static void endPinnedWait(Thread carrier, Staying staying) {
+        if (PINNED_WAITS.remove(carrier, staying)) {
+            staying.pinnedWait.end();
         }
     }
 
-    /// Resumes the thread that waits in [#stay] on a carrier.
+    /// Resumes the thread that waits in [#waitPinned] on a carrier.
     ///
     /// @return whether such a thread existed
-    public static boolean leave(Thread carrier) {
-        var staying = STAYING.get(carrier);
+    public static boolean endPinnedWait(Thread carrier) {
+        var staying = PINNED_WAITS.get(carrier);
         if (staying == null) {
             return false;
         }
         ProgramThreads.outside(() -> {
-            leave(carrier, staying);
+            endPinnedWait(carrier, staying);
             return null;
         });
         return true;
     }
 
-    /// The threads that wait in [#stay].
-    public static Stream<Thread> staying() {
-        return STAYING.values().stream().map(Staying::thread);
+    /// The threads that wait in [#waitPinned].
+    public static Stream<Thread> pinnedWaiters() {
+        return PINNED_WAITS.values().stream().map(Staying::thread);
     }
 
     /// The open sockets, selectors and pipes.
@@ -593,21 +595,21 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// The threads that wait for a monitor.
-    public MonitorWaiters waiting() {
-        return waiting;
+    public MonitorWaiters monitorWaiters() {
+        return monitorWaiters;
     }
 
     /// The live threads, ordered by id.
     public Thread[] threads() {
-        return living.values().toArray(Thread[]::new);
+        return liveThreads.values().toArray(Thread[]::new);
     }
 
     /// Registers a started thread. The process lives as long as it has a non-daemon thread.
-    public void began(Thread thread) {
-        living.put(thread.threadId(), thread);
-        working += thread.isDaemon() ? 0 : 1;
+    public void onThreadStarted(Thread thread) {
+        liveThreads.put(thread.threadId(), thread);
+        nonDaemonThreads += thread.isDaemon() ? 0 : 1;
         startedThreads++;
-        peakThreads = Math.max(peakThreads, living.size());
+        peakThreads = Math.max(peakThreads, liveThreads.size());
     }
 
     public int startedThreads() {
@@ -619,26 +621,26 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     public void resetPeakThreads() {
-        peakThreads = living.size();
+        peakThreads = liveThreads.size();
     }
 
     /// Unregisters a terminated thread, and exits after the last non-daemon thread.
-    public void ended(Thread thread) {
-        living.remove(thread.threadId());
-        if (!thread.isDaemon() && --working == 0) {
-            exit(status);
+    public void onThreadTerminated(Thread thread) {
+        liveThreads.remove(thread.threadId());
+        if (!thread.isDaemon() && --nonDaemonThreads == 0) {
+            exit(exitStatus);
         }
     }
 
     /// Records that the main thread ended with an exception.
-    public void failed() {
-        status = 1;
+    public void onMainThreadFailed() {
+        exitStatus = 1;
     }
 
     /// Runs the shutdown hooks and ends the process, unless it is already exiting.
     public void exit(int status) {
-        if (!isEnding) {
-            isEnding = true;
+        if (!isExiting) {
+            isExiting = true;
             ProgramRuntime.runHooks();
             end(status);
         }
@@ -646,14 +648,14 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     /// Halts the process without running shutdown hooks.
     public void end(int status) {
-        if (!isOver) {
-            if (status != 0 && status != TERMINATED) {
-                limitations.exitsWithError();
+        if (!hasTerminated) {
+            if (status != 0 && status != SIGTERM_EXIT_CODE) {
+                limitations.onErrorExit();
             }
-            isOver = true;
+            hasTerminated = true;
             descriptors.closeAll();
             ProgramThreads.outside(() -> {
-                platform.ended(status);
+                platform.onExit(status);
                 return null;
             });
         }
@@ -662,10 +664,10 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Aborts the run. Never returns.
     ///
     /// @param why a human-readable reason
-    void refuse(String why) {
-        isOver = true;
+    void abortRun(String why) {
+        hasTerminated = true;
         ProgramThreads.outside(() -> {
-            platform.refuse(why);
+            platform.abortRun(why);
             return null;
         });
         while (true) {
@@ -675,12 +677,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     @Override
     public void terminate() {
-        new ProgramThread(this, () -> exit(TERMINATED), "SIGTERM handler").start();
+        new ProgramThread(this, () -> exit(SIGTERM_EXIT_CODE), "SIGTERM handler").start();
     }
 
     @Override
     public void kill() {
-        isOver = true;
+        hasTerminated = true;
         descriptors.closeAll();
         ClassPaths.close(loader);
         waitGraph.threads().forEach(ProgramThreadNames::label);
@@ -688,14 +690,14 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     @Override
     public boolean resetLoader() {
-        isOver = true;
-        letsGo();
+        hasTerminated = true;
+        releaseThreads();
         return ReusedLoader.reset(loader, waitGraph.threads());
     }
 
     @Override
     public SortedMap<String, String> stuckThreads() {
-        return stuck.find(threads());
+        return stuckThreadFinder.find(threads());
     }
 
     @Override
@@ -704,13 +706,13 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     @Override
-    public Optional<String> hang() {
-        return waitGraph.hang();
+    public Optional<String> describeHang() {
+        return waitGraph.describeHang();
     }
 
     @Override
-    public boolean isOver() {
-        return isOver;
+    public boolean hasTerminated() {
+        return hasTerminated;
     }
 
     /// The handle with which the JDK cancels a scheduled task.

@@ -16,9 +16,11 @@ public final class SpuriousWakeUps {
 
     private SpuriousWakeUps() {}
 
-    private static boolean wakes() {
+    private static boolean shouldWakeSpuriously() {
         var scheduler = PreemptionPoints.scheduler();
-        if (scheduler == null || Thread.currentThread().isInterrupted() || !scheduler.wakesNow()) {
+        if (scheduler == null
+                || Thread.currentThread().isInterrupted()
+                || !scheduler.shouldWakeSpuriously()) {
             return false;
         }
         scheduler.reportWakeUp();
@@ -27,7 +29,7 @@ public final class SpuriousWakeUps {
 
     @Hidden
     private static boolean wakesOnMonitor(Object monitor) {
-        return SharedMonitors.holdsLock(monitor) && wakes();
+        return SharedMonitors.holdsLock(monitor) && shouldWakeSpuriously();
     }
 
     @Hidden
@@ -53,28 +55,28 @@ public final class SpuriousWakeUps {
 
     @Hidden
     public static void park() {
-        if (!wakes()) {
+        if (!shouldWakeSpuriously()) {
             LockSupport.park();
         }
     }
 
     @Hidden
     public static void park(Object blocker) {
-        if (!wakes()) {
+        if (!shouldWakeSpuriously()) {
             LockSupport.park(blocker);
         }
     }
 
     @Hidden
     public static void parkNanos(long nanos) {
-        if (!wakes()) {
+        if (!shouldWakeSpuriously()) {
             LockSupport.parkNanos(nanos);
         }
     }
 
     @Hidden
     public static void parkNanos(Object blocker, long nanos) {
-        if (!wakes()) {
+        if (!shouldWakeSpuriously()) {
             LockSupport.parkNanos(blocker, nanos);
         }
     }

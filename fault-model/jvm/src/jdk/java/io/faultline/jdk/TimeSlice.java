@@ -9,22 +9,22 @@ package io.faultline.jdk;
 public final class TimeSlice {
 
     /// The number of backward branches in one slice.
-    private static final int POINTS = 10_000;
+    private static final int POINTS_PER_SLICE = 10_000;
 
     /// The slice while a class is loaded. It is finite so that a loader that spins is preempted.
-    private static final int SUSPENDED = 100_000_000;
+    private static final int CLASS_LOADING_POINTS = 100_000_000;
 
     /// The CPU time charged for one slice, in nanoseconds.
-    private static final long WORK = 20_000;
+    private static final long CPU_NANOS_PER_SLICE = 20_000;
 
-    private static final long SHORTEST = 1_000;
-    private static final long LONGEST = 1_000_000;
-    private static final int SHARE = 16;
+    private static final long MIN_PAUSE_NANOS = 1_000;
+    private static final long MAX_PAUSE_NANOS = 1_000_000;
+    private static final int PAUSE_DIVISOR = 16;
 
     /// One thread runs at a time, so one count is enough.
-    private static int left = POINTS;
+    private static int remainingPoints = POINTS_PER_SLICE;
 
-    private static long begun;
+    private static long lastBlockedAt;
 
     private TimeSlice() {}
 
@@ -32,18 +32,18 @@ public final class TimeSlice {
     ///
     /// @param since when the thread last blocked
     static void begin(long since) {
-        begun = since;
-        left = POINTS;
+        lastBlockedAt = since;
+        remainingPoints = POINTS_PER_SLICE;
     }
 
     /// When the running thread last blocked.
-    static long begun() {
-        return begun;
+    static long lastBlockedAt() {
+        return lastBlockedAt;
     }
 
     /// Called at each backward branch of a program.
     public static void point() {
-        if (--left < 0) {
+        if (--remainingPoints < 0) {
             end();
         }
     }
@@ -52,33 +52,38 @@ public final class TimeSlice {
     ///
     /// @return the rest of the slice, for [#resume]
     public static int suspend() {
-        int rest = left;
-        left = SUSPENDED;
+        int rest = remainingPoints;
+        remainingPoints = CLASS_LOADING_POINTS;
         return rest;
     }
 
     /// Continues the slice where [#suspend] stopped it.
     public static void resume(int rest) {
-        left = rest;
+        remainingPoints = rest;
     }
 
     /// Whether the running thread is loading a class.
     static boolean isSuspended() {
-        return left > POINTS;
+        return remainingPoints > POINTS_PER_SLICE;
     }
 
     private static void end() {
-        left = POINTS;
+        remainingPoints = POINTS_PER_SLICE;
         var jvm = ProgramThreads.jvm();
         if (jvm != null) {
-            jvm.work(WORK);
-            interrupt(jvm, false);
+            jvm.chargeCpuTime(CPU_NANOS_PER_SLICE);
+            pauseCurrentThread(jvm, false);
         }
     }
 
     /// Pauses the calling thread so that others can run.
-    private static void interrupt(SimulatedJvm jvm, boolean isAskedFor) {
-        jvm.interrupt(Math.clamp((jvm.nanoTime() - begun) / SHARE, SHORTEST, LONGEST), isAskedFor);
+    private static void pauseCurrentThread(SimulatedJvm jvm, boolean isAskedFor) {
+        jvm.pauseCurrentThread(
+                Math.clamp(
+                        (jvm.nanoTime() - lastBlockedAt) / PAUSE_DIVISOR,
+                        MIN_PAUSE_NANOS,
+                        MAX_PAUSE_NANOS),
+                isAskedFor);
     }
 
     @InPlaceOf(value = Thread.class, in = InPlaceOf.PROGRAMS)
@@ -87,7 +92,7 @@ public final class TimeSlice {
         if (jvm == null) {
             Thread.onSpinWait();
         } else {
-            interrupt(jvm, true);
+            pauseCurrentThread(jvm, true);
         }
     }
 
@@ -97,7 +102,7 @@ public final class TimeSlice {
         if (jvm == null) {
             Thread.yield();
         } else {
-            interrupt(jvm, true);
+            pauseCurrentThread(jvm, true);
         }
     }
 }

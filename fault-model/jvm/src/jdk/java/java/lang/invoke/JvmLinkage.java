@@ -24,8 +24,8 @@ public final class JvmLinkage {
         try {
             return CallSite.makeSite(bootstrap, name, type, arguments, caller);
         } catch (LinkageError e) {
-            if (Redirections.isOfJdk(caller)) {
-                ProgramThreads.breakDown(e);
+            if (Redirections.isJdkClass(caller)) {
+                ProgramThreads.abortWithInternalError(e);
             }
             throw e;
         }

@@ -23,7 +23,7 @@ public final class ProgramLambdas {
     public static Consumer<CodeBuilder> forwardingMethod(
             InnerClassLambdaMetafactory factory, MethodType type) {
         var body = factory.forwardingMethod(type);
-        if (Redirections.isOfJdk(factory.targetClass)) {
+        if (Redirections.isJdkClass(factory.targetClass)) {
             return body;
         }
         int kind = factory.implKind;
@@ -40,7 +40,7 @@ public final class ProgramLambdas {
         boolean initialises = constructs || kind == MethodHandleInfo.REF_invokeStatic;
         return initialises
                         && !factory.useImplMethodHandle
-                        && !Redirections.isOfJdk(factory.implClass)
+                        && !Redirections.isJdkClass(factory.implClass)
                 ? new AfterInitialiser(factory.implMethodClassDesc, body)
                 : body;
     }

@@ -20,8 +20,8 @@ import java.lang.invoke.Redirections.Slot;
 /// accessors among all processes, so the result does not depend on the calling thread.
 public final class RedirectedHandles {
 
-    /// `Reinitialiser.METHOD`.
-    private static final String REINITIALISE = "faultline$initialise";
+    /// `Reinitialiser.METHOD_NAME`.
+    private static final String REINITIALISE_METHOD = "faultline$initialise";
 
     private RedirectedHandles() {}
 
@@ -81,8 +81,9 @@ public final class RedirectedHandles {
             var plain = original.asFixedArity();
             var handle =
                     target instanceof Slot slot
-                            ? perProcess(plain, member.getDeclaringClass(), slot)
-                            : replaced(plain, (Replacement) target, member.isConstructor());
+                            ? perProcessFieldHandle(plain, member.getDeclaringClass(), slot)
+                            : replacementHandle(
+                                    plain, (Replacement) target, member.isConstructor());
             return MethodHandleImpl.makeWrappedMember(
                             handle.asType(plain.type()), member, original.isInvokeSpecial())
                     .withVarargs(original.isVarargsCollector());
@@ -91,7 +92,7 @@ public final class RedirectedHandles {
         }
     }
 
-    private static MethodHandle replaced(
+    private static MethodHandle replacementHandle(
             MethodHandle original, Replacement replacement, boolean isConstructor)
             throws ReflectiveOperationException {
         var owner = Class.forName(replacement.owner(), false, null);
@@ -110,7 +111,8 @@ public final class RedirectedHandles {
     }
 
     /// Does what `PerProcessStatics` emits for an instruction.
-    private static MethodHandle perProcess(MethodHandle original, Class<?> declarer, Slot slot)
+    private static MethodHandle perProcessFieldHandle(
+            MethodHandle original, Class<?> declarer, Slot slot)
             throws ReflectiveOperationException {
         var store = Class.forName(slot.store(), false, null);
         var type = original.type();
@@ -134,7 +136,8 @@ public final class RedirectedHandles {
         return store == ProcessStatics.class
                 ? MethodHandles.foldArguments(
                         access,
-                        IMPL_LOOKUP.findStatic(declarer, REINITIALISE, methodType(void.class)))
+                        IMPL_LOOKUP.findStatic(
+                                declarer, REINITIALISE_METHOD, methodType(void.class)))
                 : access;
     }
 }

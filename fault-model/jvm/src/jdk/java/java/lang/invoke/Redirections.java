@@ -64,7 +64,7 @@ final class Redirections {
                     : TARGETS.get("java.lang.Object").get("hashCode()I");
         }
         // Asking a hidden class for its name would give it a number.
-        var members = type.isHidden() || !isOfJdk(type) ? null : TARGETS.get(type.getName());
+        var members = type.isHidden() || !isJdkClass(type) ? null : TARGETS.get(type.getName());
         if (members == null) {
             return null;
         }
@@ -86,7 +86,7 @@ final class Redirections {
                 && "()I".equals(member.getMethodDescriptor());
     }
 
-    static boolean isOfJdk(Class<?> type) {
-        return ProgramAgents.isOfJvm(type.getClassLoader());
+    static boolean isJdkClass(Class<?> type) {
+        return ProgramAgents.isSharedLoader(type.getClassLoader());
     }
 }

@@ -9,9 +9,9 @@ import io.faultline.jdk.InPlaceOf;
 @InPlaceOf(value = ReferenceQueue.class, in = "jdk.internal.ref.CleanerImpl")
 public class CleanerQueue<T> extends ReferenceQueue<T> {
 
-    private final boolean isOfProgram = ProgramThreads.isHere();
+    private final boolean isCreatedByProgram = ProgramThreads.isHere();
 
-    boolean isOfProgram() {
-        return isOfProgram;
+    boolean isCreatedByProgram() {
+        return isCreatedByProgram;
     }
 }

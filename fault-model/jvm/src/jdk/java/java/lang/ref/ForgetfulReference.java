@@ -10,15 +10,15 @@ import io.faultline.jdk.InPlaceOf;
 @InPlaceOf(value = SoftReference.class, in = "java.lang.invoke.MethodHandle")
 public class ForgetfulReference<T> extends SoftReference<T> {
 
-    private final WeakReference<T> object;
+    private final WeakReference<T> weakReferent;
 
-    public ForgetfulReference(T object) {
+    public ForgetfulReference(T weakReferent) {
         super(null);
-        this.object = new WeakReference<>(object);
+        this.weakReferent = new WeakReference<>(weakReferent);
     }
 
     @Override
     public T get() {
-        return object.get();
+        return weakReferent.get();
     }
 }

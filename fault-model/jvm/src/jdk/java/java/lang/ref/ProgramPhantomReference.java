@@ -11,8 +11,8 @@ public class ProgramPhantomReference<T> extends PhantomReference<T> {
 
     public ProgramPhantomReference(T object, ReferenceQueue<? super T> queue) {
         super(object, queue);
-        if (!(queue instanceof CleanerQueue<?> cleaner) || cleaner.isOfProgram()) {
-            WeaklyReachable.keep(this, object);
+        if (!(queue instanceof CleanerQueue<?> cleaner) || cleaner.isCreatedByProgram()) {
+            WeaklyReachable.register(this, object);
         }
     }
 }

@@ -18,6 +18,6 @@ public class ProgramWeakReference<T> extends WeakReference<T> {
 
     public ProgramWeakReference(T object, ReferenceQueue<? super T> queue) {
         super(object, queue);
-        WeaklyReachable.keep(this, object);
+        WeaklyReachable.register(this, object);
     }
 }

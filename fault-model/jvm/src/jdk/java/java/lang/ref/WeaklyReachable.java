@@ -17,10 +17,10 @@ import java.util.List;
 })
 public final class WeaklyReachable {
 
-    private static final int MANY = 50_000;
+    private static final int MIN_COLLECTION_THRESHOLD = 50_000;
 
-    private List<Kept> all = new ArrayList<>();
-    private int limit = MANY;
+    private List<Kept> trackedReferences = new ArrayList<>();
+    private int collectionThreshold = MIN_COLLECTION_THRESHOLD;
 
     /// Holds a referent strongly for as long as its reference object is alive.
     private static final class Kept extends WeakReference<Reference<Object>> {
@@ -61,20 +61,20 @@ public final class WeaklyReachable {
 
     /// Registers a reference that the calling program has created.
     @SuppressWarnings("unchecked") // The referent is only held.
-    static void keep(Reference<?> reference, Object object) {
+    static void register(Reference<?> reference, Object object) {
         var jvm = ProgramThreads.jvm();
         if (jvm != null && object != null) {
             var own = jvm.weaklyReachable();
-            own.all.add(new Kept((Reference<Object>) reference, object));
-            if (own.all.size() > own.limit) {
+            own.trackedReferences.add(new Kept((Reference<Object>) reference, object));
+            if (own.trackedReferences.size() > own.collectionThreshold) {
                 own.collect();
             }
         }
     }
 
     private void collect() {
-        var before = all;
-        all = new ArrayList<>();
+        var before = trackedReferences;
+        trackedReferences = new ArrayList<>();
         before.forEach(Kept::release);
         ProgramThreads.outside(() -> {
             Runtime.getRuntime().gc();
@@ -83,10 +83,10 @@ public final class WeaklyReachable {
         });
         for (var kept : before) {
             if (kept.restore()) {
-                all.add(kept);
+                trackedReferences.add(kept);
             }
         }
-        limit = Math.max(MANY, 2 * all.size());
+        collectionThreshold = Math.max(MIN_COLLECTION_THRESHOLD, 2 * trackedReferences.size());
     }
 
     private static void waitForCollector() {

@@ -49,7 +49,7 @@ public final class JdkReflection {
     }
 
     /// Creates an object with the first constructor that takes this number of arguments.
-    public static Object make(Class<?> type, Object... arguments) {
+    public static Object newInstance(Class<?> type, Object... arguments) {
         try {
             for (var found : type.getDeclaredConstructors()) {
                 if (found.getParameterCount() == arguments.length) {

@@ -15,7 +15,7 @@ import java.util.List;
 public final class ProgramProxies {
 
     /// Above the number of proxies that any process defines.
-    private static final long FIRST_SHARED = 1_000_000;
+    private static final long FIRST_SHARED_NUMBER = 1_000_000;
 
     private ProgramProxies() {}
 
@@ -29,13 +29,13 @@ public final class ProgramProxies {
         if (!isShared(loader)) {
             return Proxy.ProxyBuilder.getDynamicModule(loader);
         }
-        ProgramThreads.initialise();
+        ProgramThreads.enterInitialiser();
         int count = Proxy.ProxyBuilder.counter.getAndSet(-1);
         try {
             return Proxy.ProxyBuilder.getDynamicModule(loader);
         } finally {
             Proxy.ProxyBuilder.counter.set(count);
-            ProgramThreads.initialised();
+            ProgramThreads.exitInitialiser();
         }
     }
 
@@ -46,14 +46,15 @@ public final class ProgramProxies {
         if (!isShared(context.module().getClassLoader())) {
             return Proxy.ProxyBuilder.defineProxyClass(context, interfaces);
         }
-        ProgramThreads.initialise();
-        long number = FIRST_SHARED + Integer.toUnsignedLong(interfaces.toString().hashCode());
+        ProgramThreads.enterInitialiser();
+        long number =
+                FIRST_SHARED_NUMBER + Integer.toUnsignedLong(interfaces.toString().hashCode());
         long next = Proxy.ProxyBuilder.nextUniqueNumber.getAndSet(number);
         try {
             return Proxy.ProxyBuilder.defineProxyClass(context, interfaces);
         } finally {
             Proxy.ProxyBuilder.nextUniqueNumber.set(next);
-            ProgramThreads.initialised();
+            ProgramThreads.exitInitialiser();
         }
     }
 
@@ -62,7 +63,7 @@ public final class ProgramProxies {
     @InPlaceOf(value = ProxyGenerator.class, in = "java.lang.reflect.Proxy")
     public static byte[] generateProxyClass(
             ClassLoader loader, String name, List<Class<?>> interfaces, int flags) {
-        var internal = ProxyNames.choose(loader, name, interfaces);
+        var internal = ProxyNames.chooseInternalName(loader, name, interfaces);
         return ProxyGenerator.generateProxyClass(loader, internal, interfaces, flags);
     }
 
@@ -75,7 +76,7 @@ public final class ProgramProxies {
             byte[] bytes,
             ProtectionDomain domain,
             String source) {
-        var internal = ProxyNames.chosen(loader, name);
+        var internal = ProxyNames.internalNameOf(loader, name);
         var type = access.defineClass(loader, internal, bytes, domain, source);
         if (!internal.equals(name)) {
             ProxyNames.rename(type, name);

@@ -12,28 +12,28 @@ import jdk.internal.access.JavaUtilConcurrentTLRAccess;
 /// would depend on that race, and would link lambdas while one is being linked.
 public final class CounterProbes {
 
-    private static final String MAP = "java.util.concurrent.ConcurrentHashMap";
-    private static final String ADDER = "java.util.concurrent.atomic.Striped64";
+    private static final String MAP_CLASS = "java.util.concurrent.ConcurrentHashMap";
+    private static final String STRIPED64_CLASS = "java.util.concurrent.atomic.Striped64";
 
     private CounterProbes() {}
 
     /// Never 0, which would ask for seeding.
-    @InPlaceOf(value = ThreadLocalRandom.class, in = MAP)
+    @InPlaceOf(value = ThreadLocalRandom.class, in = MAP_CLASS)
     public static int getProbe() {
         return (int) Thread.currentThread().threadId() | Integer.MIN_VALUE;
     }
 
-    @InPlaceOf(value = ThreadLocalRandom.class, in = MAP)
+    @InPlaceOf(value = ThreadLocalRandom.class, in = MAP_CLASS)
     public static int advanceProbe(int probe) {
         return probe + 1 | Integer.MIN_VALUE;
     }
 
-    @InPlaceOf(value = JavaUtilConcurrentTLRAccess.class, in = ADDER)
+    @InPlaceOf(value = JavaUtilConcurrentTLRAccess.class, in = STRIPED64_CLASS)
     public static int getThreadLocalRandomProbe(JavaUtilConcurrentTLRAccess access) {
         return getProbe();
     }
 
-    @InPlaceOf(value = JavaUtilConcurrentTLRAccess.class, in = ADDER)
+    @InPlaceOf(value = JavaUtilConcurrentTLRAccess.class, in = STRIPED64_CLASS)
     public static int advanceThreadLocalRandomProbe(JavaUtilConcurrentTLRAccess access, int probe) {
         return advanceProbe(probe);
     }

@@ -8,7 +8,7 @@ public final class ProgramPools {
     private ProgramPools() {}
 
     /// Creates a common pool.
-    public static ForkJoinPool common() {
+    public static ForkJoinPool createCommonPool() {
         return new ForkJoinPool((byte) 0);
     }
 
@@ -16,6 +16,6 @@ public final class ProgramPools {
     @InPlaceOf(ForkJoinPool.class)
     public static int getAndAddPoolIds(int more) {
         var jvm = ProgramThreads.jvm();
-        return jvm == null ? ForkJoinPool.getAndAddPoolIds(more) : jvm.nextPool();
+        return jvm == null ? ForkJoinPool.getAndAddPoolIds(more) : jvm.nextPoolNumber();
     }
 }

@@ -43,8 +43,8 @@ public final class ProgramSymbols {
     @InPlaceOf(value = SymbolLookup.class, forPrograms = true)
     public static SymbolLookup libraryLookup(
             Object library, BiFunction<?, ?, ?> loading, Arena arena) {
-        if (!Libc.isNamedBy(library.toString())) {
-            var reason = Libc.unopened(library.toString());
+        if (!Libc.isLibcName(library.toString())) {
+            var reason = Libc.unsupportedLibraryMessage(library.toString());
             throw Limitations.refuse(
                     Limitations.Kind.CALL, reason, new IllegalArgumentException(reason));
         }

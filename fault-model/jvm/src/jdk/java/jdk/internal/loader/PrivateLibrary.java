@@ -41,7 +41,7 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
             Class<?> caller, String file, String copy, ToLongFunction<String> replacements) {
         if (ProgramThreads.jvm().loader() instanceof InstrumentingLoader own
                 && own.reuse() != null) {
-            own.reuse().loadsNativeCode();
+            own.reuse().onNativeLibraryLoad();
         }
         NativeLibraries.NativeLibraryImpl library = new PrivateLibrary(caller, copy, replacements);
         NativeLibraries.NativeLibraryContext.push(library);
@@ -60,13 +60,13 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
     /// The dynamic linker opens the JDK's own libraries, so it needs their real paths.
     @InPlaceOf(value = File.class, in = "jdk.internal.loader.NativeLibraries")
     public static String getCanonicalPath(File library) throws IOException {
-        var jvm = ProgramThreads.anyJvm();
+        var jvm = ProgramThreads.jvmEvenInInitialiser();
         var path = library.getCanonicalPath();
         return jvm == null
-                        || jvm.folder() == null
+                        || jvm.fileSystem() == null
                         || !path.startsWith(HostFileSystem.JAVA_HOME + "/")
                 ? path
-                : jvm.folder().real(path);
+                : jvm.fileSystem().real(path);
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.Optional;
 /// image, but the other class loaders would use that of `java.home`.
 public final class LinkedClassFiles {
 
-    private static final String LOADER = "jdk.internal.loader.BuiltinClassLoader";
+    private static final String LOADER_CLASS = "jdk.internal.loader.BuiltinClassLoader";
 
     private LinkedClassFiles() {}
 
@@ -38,7 +38,7 @@ public final class LinkedClassFiles {
         }
     }
 
-    @InPlaceOf(value = ModuleReader.class, in = LOADER)
+    @InPlaceOf(value = ModuleReader.class, in = LOADER_CLASS)
     public static Optional<ByteBuffer> read(ModuleReader reader, String name) throws IOException {
         if (Image.READER == null) {
             return reader.read(name);

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// bytecode libraries do. The patched ones are in a jar that it cannot open.
 public final class OriginalClassFiles {
 
-    private static final String LOADER = "jdk.internal.loader.BuiltinClassLoader";
+    private static final String LOADER_CLASS = "jdk.internal.loader.BuiltinClassLoader";
 
     private OriginalClassFiles() {}
 
@@ -22,12 +22,12 @@ public final class OriginalClassFiles {
                 : reader;
     }
 
-    @InPlaceOf(value = ModuleReader.class, in = LOADER, forPrograms = true)
+    @InPlaceOf(value = ModuleReader.class, in = LOADER_CLASS, forPrograms = true)
     public static Optional<URI> find(ModuleReader reader, String name) throws IOException {
         return unpatched(reader).find(name);
     }
 
-    @InPlaceOf(value = ModuleReader.class, in = LOADER, forPrograms = true)
+    @InPlaceOf(value = ModuleReader.class, in = LOADER_CLASS, forPrograms = true)
     public static Optional<InputStream> open(ModuleReader reader, String name) throws IOException {
         return unpatched(reader).open(name);
     }

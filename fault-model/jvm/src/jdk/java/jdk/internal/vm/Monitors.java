@@ -5,10 +5,11 @@ import java.util.List;
 
 /// The monitors that a thread holds and waits for, as the JVM reports them for a thread dump.
 ///
-/// @param wanted the monitor that the thread waits to enter; null if the JVM does not know it
-/// @param owned the monitors that it holds
+/// @param awaitedMonitor the monitor that the thread waits to enter; null if the JVM does not know
+///   it
+/// @param ownedMonitors the monitors that it holds
 /// @param isInNamedModule whether its innermost frame is in a named module, as the JDK's code is
-public record Monitors(Object wanted, List<Object> owned, boolean isInNamedModule) {
+public record Monitors(Object awaitedMonitor, List<Object> ownedMonitors, boolean isInNamedModule) {
 
     /// Takes a snapshot of a thread that is not running.
     public static Monitors of(Thread thread) {
@@ -26,6 +27,7 @@ public record Monitors(Object wanted, List<Object> owned, boolean isInNamedModul
 
     /// Compares by identity: asking for a hash code would change those that the program gets.
     public boolean owns(Object monitor) {
-        return monitor != wanted && owned.stream().anyMatch(each -> each == monitor);
+        return monitor != awaitedMonitor
+                && ownedMonitors.stream().anyMatch(each -> each == monitor);
     }
 }

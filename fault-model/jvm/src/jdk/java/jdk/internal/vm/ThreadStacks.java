@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class ThreadStacks {
 
     /// The classes that run threads in the simulation, which an ordinary thread dump does not show.
-    private static final List<String> RUNTIME =
+    private static final List<String> SIMULATOR_CLASSES =
             List.of(
                     "io.faultline.jdk.",
                     "io.faultline.linux.",
@@ -29,26 +29,27 @@ public final class ThreadStacks {
 
     private ThreadStacks() {}
 
-    private record Snapshot(Thread thread, ThreadSnapshot taken) {
+    private record Snapshot(Thread thread, ThreadSnapshot jdkSnapshot) {
 
         /// The object for which the thread is blocked, waiting or parked; null if there is none.
         Object blocker() {
-            return taken.blocker == null ? null : taken.blocker.obj();
+            return jdkSnapshot.blocker == null ? null : jdkSnapshot.blocker.obj();
         }
 
         List<Object> monitorsAt(int depth) {
-            return taken.ownedMonitorsAt(depth)
+            return jdkSnapshot
+                    .ownedMonitorsAt(depth)
                     .filter(it -> it != null && it != blocker())
                     .toList();
         }
 
         boolean ownsMonitors() {
-            return IntStream.range(0, taken.stackTrace().length)
+            return IntStream.range(0, jdkSnapshot.stackTrace().length)
                     .anyMatch(depth -> !monitorsAt(depth).isEmpty());
         }
 
         boolean owns(Object monitor) {
-            for (int depth = 0; depth < taken.stackTrace().length; depth++) {
+            for (int depth = 0; depth < jdkSnapshot.stackTrace().length; depth++) {
                 if (monitorsAt(depth).stream().anyMatch(it -> it == monitor)) {
                     return true;
                 }
@@ -67,36 +68,39 @@ public final class ThreadStacks {
                                 host,
                                 ProgramThreadNames.nameOrNumber(it.thread),
                                 it.thread.getState(),
-                                Stream.concat(awaited(it, owners), frames(it).stream()).toList()))
+                                Stream.concat(awaitedLockLines(it, owners), frames(it).stream())
+                                        .toList()))
                 .toList();
     }
 
-    private static Stream<String> awaited(Snapshot waiting, List<Snapshot> owners) {
+    private static Stream<String> awaitedLockLines(Snapshot waiting, List<Snapshot> owners) {
         var thread = waiting.thread;
         if (LockOwners.of(thread) instanceof Thread owner) {
             return Stream.of(
-                    "- waiting to lock " + type(LockSupport.getBlocker(thread)) + heldBy(owner));
+                    "- waiting to lock "
+                            + lockTypeName(LockSupport.getBlocker(thread))
+                            + heldBySuffix(owner));
         }
         var monitor = waiting.blocker();
         if (monitor == null || monitor == LockSupport.getBlocker(thread)) {
             return Stream.empty();
         }
         if (thread.getState() != Thread.State.BLOCKED) {
-            return Stream.of("- waiting on " + type(monitor));
+            return Stream.of("- waiting on " + lockTypeName(monitor));
         }
         var owner = owners.stream().filter(it -> it.owns(monitor)).findFirst();
         return Stream.of(
                 "- waiting to lock "
-                        + type(monitor)
-                        + owner.map(it -> heldBy(it.thread)).orElse(""));
+                        + lockTypeName(monitor)
+                        + owner.map(it -> heldBySuffix(it.thread)).orElse(""));
     }
 
-    private static String heldBy(Thread owner) {
+    private static String heldBySuffix(Thread owner) {
         return " held by \"" + ProgramThreadNames.nameOrNumber(owner) + "\"";
     }
 
     /// A hidden class keeps the name that it is first asked for, so only a program may ask.
-    private static String type(Object lock) {
+    private static String lockTypeName(Object lock) {
         var type = lock instanceof Class<?> locked ? locked : lock.getClass();
         return (lock instanceof Class<?> ? "<class " : "<")
                 + (type.isHidden() ? "hidden" : type.getName())
@@ -104,23 +108,23 @@ public final class ThreadStacks {
     }
 
     private static List<String> frames(Snapshot snapshot) {
-        var stack = snapshot.taken.stackTrace();
+        var stack = snapshot.jdkSnapshot.stackTrace();
         var lines = new ArrayList<String>();
-        for (int depth = 0; depth < end(stack); depth++) {
+        for (int depth = 0; depth < visibleFrameCount(stack); depth++) {
             var type = stack[depth].getClassName();
             if (type.equals("java.lang.ProgramThreads")
                     && stack[depth].getMethodName().equals("outside")) {
                 lines.clear(); // A pinned thread waits inside the kernel.
-            } else if (RUNTIME.stream().noneMatch(type::startsWith)) {
+            } else if (SIMULATOR_CLASSES.stream().noneMatch(type::startsWith)) {
                 lines.add("at " + stack[depth]);
-                snapshot.monitorsAt(depth).forEach(it -> lines.add("- locked " + type(it)));
+                snapshot.monitorsAt(depth).forEach(it -> lines.add("- locked " + lockTypeName(it)));
             }
         }
         return lines;
     }
 
     /// Cuts off the reflective call of the main method.
-    private static int end(StackTraceElement... stack) {
+    private static int visibleFrameCount(StackTraceElement... stack) {
         int end = stack.length;
         while (end > 0 && !stack[end - 1].getClassName().endsWith(".runtime.MainMethod")) {
             end--;

@@ -12,23 +12,23 @@ import java.util.concurrent.ExecutorService;
 public final class AsynchronousCalls {
 
     private EPollPort port;
-    private ExecutorService files;
-    private int threads;
+    private ExecutorService fileExecutor;
+    private int threadCount;
 
     AsynchronousCalls() {
         // Most programs open no such channel, so the threads start lazily.
     }
 
     /// Returns the calling program's instance; null outside a program.
-    private static AsynchronousCalls own() {
+    private static AsynchronousCalls current() {
         var own = Descriptors.own();
-        return own == null ? null : own.asynchronous();
+        return own == null ? null : own.asynchronousCalls();
     }
 
     @InPlaceOf(LinuxAsynchronousChannelProvider.class)
     public static EPollPort defaultEventPort(LinuxAsynchronousChannelProvider provider)
             throws IOException {
-        var own = own();
+        var own = current();
         if (own == null) {
             return provider.defaultEventPort();
         }
@@ -41,21 +41,21 @@ public final class AsynchronousCalls {
 
     @InPlaceOf(SimpleAsynchronousFileChannelImpl.DefaultExecutorHolder.class)
     public static ExecutorService defaultExecutor() {
-        var own = own();
+        var own = current();
         if (own == null) {
             return SimpleAsynchronousFileChannelImpl.DefaultExecutorHolder.defaultExecutor;
         }
-        if (own.files == null) {
-            own.files = ThreadPool.createDefault().executor();
+        if (own.fileExecutor == null) {
+            own.fileExecutor = ThreadPool.createDefault().executor();
         }
-        return own.files;
+        return own.fileExecutor;
     }
 
     @InPlaceOf(value = InnocuousThread.class, in = "sun.nio.ch.ThreadPool")
     public static Thread newThread(Runnable task) {
-        var own = own();
+        var own = current();
         return own == null
                 ? InnocuousThread.newThread(task)
-                : new ProgramThread(task, "InnocuousThread-" + ++own.threads);
+                : new ProgramThread(task, "InnocuousThread-" + ++own.threadCount);
     }
 }

@@ -7,14 +7,14 @@ public final class BlockingCall extends Descriptor {
     private BlockingCall() {}
 
     /// Blocks the calling thread.
-    public static void take(long nanos) {
+    public static void blockFor(long nanos) {
         if (nanos > 0) {
             new BlockingCall().await(0, nanos);
         }
     }
 
     @Override
-    int ready() {
+    int readyEvents() {
         return 0;
     }
 

@@ -11,9 +11,9 @@ final class Computation extends Descriptor {
     private Computation() {}
 
     /// Does the work that the calling thread owes, if any.
-    static void doOwedWork() {
+    static void runPendingWork() {
         var jvm = ProgramThreads.jvm();
-        long nanos = jvm == null ? 0 : jvm.platform().takeOwedWork();
+        long nanos = jvm == null ? 0 : jvm.platform().takePendingCpuTime();
         if (nanos > 0) {
             var work = new Computation();
             ProgramThreads.outside(() -> {
@@ -30,7 +30,7 @@ final class Computation extends Descriptor {
     }
 
     @Override
-    int ready() {
+    int readyEvents() {
         return isDone ? SocketCalls.IN : 0;
     }
 

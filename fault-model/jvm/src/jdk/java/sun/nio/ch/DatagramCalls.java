@@ -19,8 +19,8 @@ public final class DatagramCalls {
 
     // Linux's `struct sockaddr_in`: the port and the address are in network byte order.
     private static final short AF_INET = 2;
-    private static final int PORT = 2;
-    private static final int HOST = 4;
+    private static final int PORT_OFFSET = 2;
+    private static final int ADDRESS_OFFSET = 4;
 
     private DatagramCalls() {}
 
@@ -39,8 +39,9 @@ public final class DatagramCalls {
         int read = receive(socket, address, length);
         if (read >= 0) {
             UNSAFE.putShort(from, AF_INET);
-            UNSAFE.putShortUnaligned(null, from + PORT, (short) socket.sender().port(), true);
-            UNSAFE.putIntUnaligned(null, from + HOST, socket.sender().host(), true);
+            UNSAFE.putShortUnaligned(
+                    null, from + PORT_OFFSET, (short) socket.lastSender().port(), true);
+            UNSAFE.putIntUnaligned(null, from + ADDRESS_OFFSET, socket.lastSender().host(), true);
         }
         return read;
     }
@@ -59,8 +60,8 @@ public final class DatagramCalls {
             return DatagramChannelImpl.send0(file, address, length, to, toLength);
         }
         var socket = socket(file);
-        int port = Short.toUnsignedInt(UNSAFE.getShortUnaligned(null, to + PORT, true));
-        var receiver = new Address(UNSAFE.getIntUnaligned(null, to + HOST, true), port);
+        int port = Short.toUnsignedInt(UNSAFE.getShortUnaligned(null, to + PORT_OFFSET, true));
+        var receiver = new Address(UNSAFE.getIntUnaligned(null, to + ADDRESS_OFFSET, true), port);
         return Transfers.write(
                 address,
                 length,

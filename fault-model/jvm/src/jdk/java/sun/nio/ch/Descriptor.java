@@ -17,10 +17,10 @@ abstract class Descriptor {
     /// No timeout.
     static final long FOREVER = -1;
 
-    private static final int ALWAYS = SocketCalls.ERROR | SocketCalls.HANGUP;
+    private static final int ALWAYS_REPORTED_EVENTS = SocketCalls.ERROR | SocketCalls.HANGUP;
 
     private final List<Waiter> waiters = new ArrayList<>(2);
-    private final List<PollSet.Member> members = new ArrayList<>(1);
+    private final List<PollSet.Member> pollSetMemberships = new ArrayList<>(1);
 
     /// A thread that waits for events.
     private static final class Waiter {
@@ -33,8 +33,8 @@ abstract class Descriptor {
         }
     }
 
-    /// Returns the ready events, as in [SocketCalls#ready].
-    abstract int ready();
+    /// Returns the ready events, as in [SocketCalls#readyEvents].
+    abstract int readyEvents();
 
     /// Releases the underlying resource.
     abstract void close();
@@ -44,20 +44,20 @@ abstract class Descriptor {
         // Only sockets linger.
     }
 
-    final int ready(int events) {
-        return ready() & (events | ALWAYS);
+    final int readyEvents(int events) {
+        return readyEvents() & (events | ALWAYS_REPORTED_EVENTS);
     }
 
-    /// Wakes waiters and poll sets. Must be called whenever [#ready] may have changed.
+    /// Wakes waiters and poll sets. Must be called whenever [#readyEvents] may have changed.
     final void changed() {
         for (int i = 0; i < waiters.size(); i++) {
             var waiter = waiters.get(i);
-            if (ready(waiter.events) != 0) {
+            if (readyEvents(waiter.events) != 0) {
                 LockSupport.unpark(waiter.thread);
             }
         }
-        for (int i = 0; i < members.size(); i++) {
-            members.get(i).changed();
+        for (int i = 0; i < pollSetMemberships.size(); i++) {
+            pollSetMemberships.get(i).changed();
         }
     }
 
@@ -70,7 +70,7 @@ abstract class Descriptor {
         waiters.add(waiter);
         boolean isInterrupted = false;
         try {
-            while (ready(events) == 0 && !waiter.isStopped) {
+            while (readyEvents(events) == 0 && !waiter.isStopped) {
                 if (nanos == FOREVER) {
                     LockSupport.park(this);
                 } else {
@@ -82,7 +82,7 @@ abstract class Descriptor {
                 }
                 isInterrupted |= Thread.interrupted();
             }
-            return ready(events);
+            return readyEvents(events);
         } finally {
             waiters.remove(waiter);
             if (isInterrupted) {
@@ -98,7 +98,7 @@ abstract class Descriptor {
         var waiter = new Waiter(events);
         waiters.add(waiter);
         try {
-            if (isOpen.getAsBoolean() && ready(events) == 0) {
+            if (isOpen.getAsBoolean() && readyEvents(events) == 0) {
                 if (nanos > 0) {
                     LockSupport.parkNanos(this, nanos);
                 } else {
@@ -120,16 +120,16 @@ abstract class Descriptor {
         }
     }
 
-    final void joined(PollSet.Member member) {
-        members.add(member);
+    final void addMembership(PollSet.Member member) {
+        pollSetMemberships.add(member);
     }
 
-    final void left(PollSet.Member member) {
-        members.remove(member);
+    final void removeMembership(PollSet.Member member) {
+        pollSetMemberships.remove(member);
     }
 
     /// Removes this descriptor from every [PollSet].
-    final void leaveAll() {
-        List.copyOf(members).forEach(PollSet.Member::leave);
+    final void leaveAllPollSets() {
+        List.copyOf(pollSetMemberships).forEach(PollSet.Member::leave);
     }
 }

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 /// those of files, and are not in this table.
 public final class Descriptors {
 
-    private static final int FIRST = 1 << 20;
+    private static final int FIRST_SIMULATED_NUMBER = 1 << 20;
 
-    private final SortedMap<Integer, Descriptor> open = new TreeMap<>();
-    private final AsynchronousCalls asynchronous = new AsynchronousCalls();
-    private int last = FIRST;
+    private final SortedMap<Integer, Descriptor> openDescriptors = new TreeMap<>();
+    private final AsynchronousCalls asynchronousCalls = new AsynchronousCalls();
+    private int lastNumber = FIRST_SIMULATED_NUMBER;
 
     /// Returns the calling program's table; null outside a program.
     static Descriptors own() {
@@ -28,17 +28,17 @@ public final class Descriptors {
         return jvm == null ? null : jvm.descriptors();
     }
 
-    AsynchronousCalls asynchronous() {
-        return asynchronous;
+    AsynchronousCalls asynchronousCalls() {
+        return asynchronousCalls;
     }
 
     /// Whether the calling thread belongs to a program, and so gets simulated descriptors.
-    static boolean areOwn() {
+    static boolean isInProgram() {
         return own() != null;
     }
 
     static boolean isReal(int number) {
-        return number < FIRST;
+        return number < FIRST_SIMULATED_NUMBER;
     }
 
     static boolean isReal(FileDescriptor file) {
@@ -52,14 +52,14 @@ public final class Descriptors {
     /// Adds a descriptor to the calling program's table, and returns its number.
     static int add(Descriptor descriptor) {
         var own = own();
-        own.open.put(++own.last, descriptor);
-        return own.last;
+        own.openDescriptors.put(++own.lastNumber, descriptor);
+        return own.lastNumber;
     }
 
     /// Looks up a descriptor by number; null if it is closed.
     static Descriptor find(int number) {
         var own = own();
-        return own == null ? null : own.open.get(number);
+        return own == null ? null : own.openDescriptors.get(number);
     }
 
     /// Looks up a descriptor of a given type.
@@ -68,7 +68,7 @@ public final class Descriptors {
     static <D extends Descriptor> D get(Class<D> kind, FileDescriptor file) throws SocketException {
         var found = find(number(file));
         if (!kind.isInstance(found)) {
-            throw new SocketException(Errno.text(Errno.EBADF));
+            throw new SocketException(Errno.message(Errno.EBADF));
         }
         return kind.cast(found);
     }
@@ -76,7 +76,7 @@ public final class Descriptors {
     /// Closes a descriptor, if it is still open.
     static void close(int number) {
         var own = own();
-        var found = own == null ? null : own.open.remove(number);
+        var found = own == null ? null : own.openDescriptors.remove(number);
         if (found != null) {
             close(found);
             found.awaitClosed();
@@ -84,7 +84,7 @@ public final class Descriptors {
     }
 
     private static void close(Descriptor descriptor) {
-        descriptor.leaveAll();
+        descriptor.leaveAllPollSets();
         ProgramThreads.outside(() -> {
             descriptor.close();
             return null;
@@ -93,8 +93,8 @@ public final class Descriptors {
 
     /// Closes all descriptors, as the OS does when a process exits or is killed.
     public void closeAll() {
-        var all = List.copyOf(open.values());
-        open.clear();
+        var all = List.copyOf(openDescriptors.values());
+        openDescriptors.clear();
         all.forEach(Descriptors::close);
     }
 }

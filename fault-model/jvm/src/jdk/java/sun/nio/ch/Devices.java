@@ -23,7 +23,7 @@ public final class Devices {
     private record Device(String real, Inode inode) {}
 
     /// By descriptor number; looked up, never iterated.
-    private final Map<Integer, Device> open = new HashMap<>();
+    private final Map<Integer, Device> openDevices = new HashMap<>();
 
     /// The program has opened a real path.
     void register(FileDescriptor file, String real) {
@@ -31,8 +31,8 @@ public final class Devices {
             case HostFileSystem.RANDOM_DEVICE,
                     HostFileSystem.OUT_DEVICE,
                     HostFileSystem.ERROR_DEVICE ->
-                    open.put(IOUtil.fdVal(file), new Device(real, inode(file)));
-            default -> open.remove(IOUtil.fdVal(file));
+                    openDevices.put(IOUtil.fdVal(file), new Device(real, inode(file)));
+            default -> openDevices.remove(IOUtil.fdVal(file));
         }
     }
 
@@ -44,12 +44,12 @@ public final class Devices {
         }
     }
 
-    private static boolean is(FileDescriptor file, String real) {
+    private static boolean isDevice(FileDescriptor file, String real) {
         var disk = ProcessDisk.here();
-        if (disk == null || disk.devices().open.isEmpty()) {
+        if (disk == null || disk.devices().openDevices.isEmpty()) {
             return false;
         }
-        var device = disk.devices().open.get(IOUtil.fdVal(file));
+        var device = disk.devices().openDevices.get(IOUtil.fdVal(file));
         if (device == null || !device.real.equals(real)) {
             return false;
         }
@@ -58,19 +58,21 @@ public final class Devices {
     }
 
     private static byte randomByte() {
-        return (byte) (ProgramThreads.jvm().chance() >>> Integer.SIZE);
+        return (byte) (ProgramThreads.jvm().randomLong() >>> Integer.SIZE);
     }
 
     /// Filters the result of reading one byte.
     public static int read(FileDescriptor file, int one) {
-        return is(file, HostFileSystem.RANDOM_DEVICE) ? Byte.toUnsignedInt(randomByte()) : one;
+        return isDevice(file, HostFileSystem.RANDOM_DEVICE)
+                ? Byte.toUnsignedInt(randomByte())
+                : one;
     }
 
     /// Replaces the bytes just read into an array, if the file is the random device.
     ///
     /// @return `count`
     public static int read(FileDescriptor file, byte[] bytes, int from, int count) {
-        if (is(file, HostFileSystem.RANDOM_DEVICE)) {
+        if (isDevice(file, HostFileSystem.RANDOM_DEVICE)) {
             for (int i = 0; i < count; i++) {
                 bytes[from + i] = randomByte();
             }
@@ -80,7 +82,7 @@ public final class Devices {
 
     /// The same for native memory.
     static int read(FileDescriptor file, long address, int count) {
-        if (is(file, HostFileSystem.RANDOM_DEVICE)) {
+        if (isDevice(file, HostFileSystem.RANDOM_DEVICE)) {
             for (int i = 0; i < count; i++) {
                 UNSAFE.putByte(address + i, randomByte());
             }
@@ -92,12 +94,12 @@ public final class Devices {
     public static boolean isOutput(FileDescriptor file) {
         return isError(file)
                 || file == FileDescriptor.out && ProgramThreads.isHere()
-                || is(file, HostFileSystem.OUT_DEVICE);
+                || isDevice(file, HostFileSystem.OUT_DEVICE);
     }
 
     private static boolean isError(FileDescriptor file) {
         return file == FileDescriptor.err && ProgramThreads.isHere()
-                || is(file, HostFileSystem.ERROR_DEVICE);
+                || isDevice(file, HostFileSystem.ERROR_DEVICE);
     }
 
     /// Writes to a file that [is an output][#isOutput].

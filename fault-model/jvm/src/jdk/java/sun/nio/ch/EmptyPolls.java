@@ -9,13 +9,13 @@ import io.faultline.jdk.TimeSlice;
 final class EmptyPolls {
 
     /// The cost of one call in points of a [TimeSlice], which are worth 2 ns each.
-    private static final int POINTS = 250;
+    private static final int POINTS_PER_CALL = 250;
 
     private EmptyPolls() {}
 
     /// Shortens the thread's time slice. It is preempted in its own code, never inside the JDK.
     static void charge() {
-        TimeSlice.resume(Math.max(0, TimeSlice.suspend() - POINTS));
+        TimeSlice.resume(Math.max(0, TimeSlice.suspend() - POINTS_PER_CALL));
     }
 
     /// Charges for a call that has counted no events or bytes.

@@ -15,7 +15,7 @@ import java.nio.channels.ReadableByteChannel;
 /// through the simulated disk of the calling program's host.
 public final class FileCalls {
 
-    private static final int READ_AND_WRITE = 1;
+    private static final int MAP_READ_WRITE = 1;
 
     private FileCalls() {}
 
@@ -41,17 +41,19 @@ public final class FileCalls {
         for (int i = 0; rest > 0; i++) {
             rest -=
                     Devices.read(
-                            file, address(vectors, i), (int) Math.min(rest, length(vectors, i)));
+                            file,
+                            iovecAddress(vectors, i),
+                            (int) Math.min(rest, iovecLength(vectors, i)));
         }
         return read;
     }
 
     /// The fields of an element in an array of `struct iovec`.
-    private static long address(long vectors, int index) {
+    private static long iovecAddress(long vectors, int index) {
         return Unsafe.getUnsafe().getLong(vectors + 2L * index * Long.BYTES);
     }
 
-    private static long length(long vectors, int index) {
+    private static long iovecLength(long vectors, int index) {
         return Unsafe.getUnsafe().getLong(vectors + (2L * index + 1) * Long.BYTES);
     }
 
@@ -88,9 +90,9 @@ public final class FileCalls {
         boolean isOutput = Devices.isOutput(file);
         long length = 0;
         for (int i = 0; i < count; i++) {
-            length += length(vectors, i);
+            length += iovecLength(vectors, i);
             if (isOutput) {
-                Devices.print(file, address(vectors, i), (int) length(vectors, i));
+                Devices.print(file, iovecAddress(vectors, i), (int) iovecLength(vectors, i));
             }
         }
         return isOutput
@@ -100,20 +102,20 @@ public final class FileCalls {
                         length,
                         most ->
                                 UnixFileDispatcherImpl.writev0(
-                                        file, vectors, shorten(vectors, count, most)));
+                                        file, vectors, truncateIovecs(vectors, count, most)));
     }
 
     /// Cuts an array of `struct iovec` to a number of bytes. The JDK refills it for each call.
     ///
     /// @return how many elements remain
-    private static int shorten(long vectors, int count, long most) {
+    private static int truncateIovecs(long vectors, int count, long most) {
         long rest = most;
         for (int i = 0; i < count; i++) {
-            if (length(vectors, i) > rest) {
+            if (iovecLength(vectors, i) > rest) {
                 Unsafe.getUnsafe().putLong(vectors + (2L * i + 1) * Long.BYTES, rest);
                 return i + 1;
             }
-            rest -= length(vectors, i);
+            rest -= iovecLength(vectors, i);
         }
         return count;
     }
@@ -130,9 +132,9 @@ public final class FileCalls {
         if (disk == null) {
             return UnixFileDispatcherImpl.force0(file, metadata);
         }
-        int result = disk.force(file, metadata ? SyncMode.FULL : SyncMode.DATA);
+        int result = disk.fsync(file, metadata ? SyncMode.FULL : SyncMode.DATA);
         if (result < 0) {
-            throw new IOException(Errno.text(-result));
+            throw new IOException(Errno.message(-result));
         }
         return result;
     }
@@ -144,7 +146,7 @@ public final class FileCalls {
         long address = UnixFileDispatcherImpl.map0(file, protection, position, length, isSync);
         var disk = ProcessDisk.here();
         if (disk != null) {
-            disk.map(file, position, length, address, protection == READ_AND_WRITE);
+            disk.map(file, position, length, address, protection == MAP_READ_WRITE);
         }
         return address;
     }

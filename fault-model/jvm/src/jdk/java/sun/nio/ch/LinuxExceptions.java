@@ -25,7 +25,7 @@ final class LinuxExceptions {
         if (result >= 0) {
             return result;
         }
-        var text = Errno.text(-result);
+        var text = Errno.message(-result);
         throw switch (-result) {
             case Errno.ECONNREFUSED, Errno.ETIMEDOUT, Errno.ENOTCONN -> new ConnectException(text);
             case Errno.EHOSTUNREACH -> new NoRouteToHostException(text);
@@ -57,7 +57,7 @@ final class LinuxExceptions {
             EmptyPolls.charge();
             return IOStatus.UNAVAILABLE;
         }
-        throw new IOException(Errno.text(-result));
+        throw new IOException(Errno.message(-result));
     }
 
     static int checkDatagram(int result) throws IOException {

@@ -42,7 +42,7 @@ public final class NetCalls {
         if (socket(file) instanceof TcpCalls calls) {
             return calls;
         }
-        throw new SocketException(Errno.text(Errno.EOPNOTSUPP));
+        throw new SocketException(Errno.message(Errno.EOPNOTSUPP));
     }
 
     /// Converts an IPv4 address; simulated hosts have no IPv6.
@@ -55,8 +55,8 @@ public final class NetCalls {
 
     @InPlaceOf(Net.class)
     public static int socket0(boolean ipv6, boolean isStream, boolean reuses, boolean fast) {
-        if (!Descriptors.areOwn()) {
-            if (ProgramThreads.anyJvm() != null) {
+        if (!Descriptors.isInProgram()) {
+            if (ProgramThreads.jvmEvenInInitialiser() != null) {
                 throw new IllegalStateException(
                         "a static initialiser of the JDK opens a socket, which would be a real"
                                 + " one");
@@ -119,7 +119,7 @@ public final class NetCalls {
             return false;
         }
         var socket = tcp(file);
-        check(call(socket::connected));
+        check(call(socket::connectResult));
         return true;
     }
 
@@ -146,7 +146,7 @@ public final class NetCalls {
             return IOStatus.UNAVAILABLE;
         }
         IOUtil.setfdVal(newFile, Descriptors.add(new SocketDescriptor(accepted)));
-        var remote = accepted.remote();
+        var remote = accepted.remoteAddress();
         from[0] = new InetSocketAddress(Net.inet4FromInt(remote.host()), remote.port());
         return 1;
     }
@@ -167,32 +167,32 @@ public final class NetCalls {
 
     @InPlaceOf(Net.class)
     public static int localPort(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file) ? Net.localPort(file) : socket(file).local().port();
+        return Descriptors.isReal(file) ? Net.localPort(file) : socket(file).localAddress().port();
     }
 
     @InPlaceOf(Net.class)
     public static InetAddress localInetAddress(FileDescriptor file) throws IOException {
         return Descriptors.isReal(file)
                 ? Net.localInetAddress(file)
-                : Net.inet4FromInt(socket(file).local().host());
+                : Net.inet4FromInt(socket(file).localAddress().host());
     }
 
-    private static Address remote(FileDescriptor file) throws IOException {
-        var remote = socket(file).remote();
+    private static Address remoteAddress(FileDescriptor file) throws IOException {
+        var remote = socket(file).remoteAddress();
         check(remote == null ? -Errno.ENOTCONN : 0);
         return remote;
     }
 
     @InPlaceOf(Net.class)
     public static int remotePort(FileDescriptor file) throws IOException {
-        return Descriptors.isReal(file) ? Net.remotePort(file) : remote(file).port();
+        return Descriptors.isReal(file) ? Net.remotePort(file) : remoteAddress(file).port();
     }
 
     @InPlaceOf(Net.class)
     public static InetAddress remoteInetAddress(FileDescriptor file) throws IOException {
         return Descriptors.isReal(file)
                 ? Net.remoteInetAddress(file)
-                : Net.inet4FromInt(remote(file).host());
+                : Net.inet4FromInt(remoteAddress(file).host());
     }
 
     @InPlaceOf(Net.class)
@@ -222,18 +222,18 @@ public final class NetCalls {
         if (Descriptors.isReal(file)) {
             Net.setIntOption0(file, converts, level, option, value, ipv6);
         } else {
-            set(file, level, option, value);
+            setSimulatedOption(file, level, option, value);
         }
     }
 
-    private static void set(FileDescriptor file, int level, int option, int value)
+    private static void setSimulatedOption(FileDescriptor file, int level, int option, int value)
             throws IOException {
         var socket = socket(file);
         check(call(() -> socket.setOption(level, option, value)));
     }
 
     /// The value that stands for true: `IP_PMTUDISC_DO` for `IP_DONTFRAGMENT`, and 1 otherwise.
-    private static int enabled(SocketOption<?> option) {
+    private static int enabledValue(SocketOption<?> option) {
         return option.name().equals("IP_DONTFRAGMENT") ? 2 : 1;
     }
 
@@ -266,11 +266,11 @@ public final class NetCalls {
             throw new SocketException("Attempt to set read only option " + option);
         }
         var key = key(option);
-        set(
+        setSimulatedOption(
                 file,
                 key.level(),
                 key.name(),
-                value instanceof Boolean on ? on ? enabled(option) : 0 : (Integer) value);
+                value instanceof Boolean on ? on ? enabledValue(option) : 0 : (Integer) value);
     }
 
     @InPlaceOf(ExtendedSocketOptions.class)
@@ -286,7 +286,7 @@ public final class NetCalls {
         var key = key(option);
         int value = socket(file).option(key.level(), key.name());
         return option.type() == Boolean.class
-                ? (Object) (value == enabled(option))
+                ? (Object) (value == enabledValue(option))
                 : (Object) value;
     }
 
@@ -304,7 +304,7 @@ public final class NetCalls {
     /// Simulated hosts have no Unix domain sockets.
     @InPlaceOf(UnixDomainSockets.class)
     public static boolean isSupported() {
-        return !Descriptors.areOwn() && UnixDomainSockets.isSupported();
+        return !Descriptors.isInProgram() && UnixDomainSockets.isSupported();
     }
 
     // Multicast: only one interface supports it.
@@ -316,7 +316,7 @@ public final class NetCalls {
             return Net.joinOrDrop4(joins, file, group, by, source);
         }
         var socket = (UdpCalls) socket(file);
-        return check(call(() -> socket.join(group, joins)));
+        return check(call(() -> socket.setMulticastMembership(group, joins)));
     }
 
     @InPlaceOf(Net.class)
@@ -324,7 +324,7 @@ public final class NetCalls {
         if (Descriptors.isReal(file)) {
             Net.setInterface4(file, by);
         } else {
-            set(file, IPPROTO_IP, IP_MULTICAST_IF, by);
+            setSimulatedOption(file, IPPROTO_IP, IP_MULTICAST_IF, by);
         }
     }
 

@@ -19,7 +19,7 @@ public final class Pipes {
         private static final int SIZE = 65_536;
 
         private final byte[] bytes = new byte[SIZE];
-        private int first;
+        private int readIndex;
         private int count;
         private Descriptor source;
         private Descriptor sink;
@@ -35,7 +35,7 @@ public final class Pipes {
         }
 
         @Override
-        int ready() {
+        int readyEvents() {
             return (buffer.count > 0 ? SocketCalls.IN : 0)
                     | (buffer.sink == null ? SocketCalls.HANGUP : 0);
         }
@@ -47,9 +47,9 @@ public final class Pipes {
             }
             int read = Math.min(length, buffer.count);
             for (int i = 0; i < read; i++) {
-                to[offset + i] = buffer.bytes[(buffer.first + i) % Buffer.SIZE];
+                to[offset + i] = buffer.bytes[(buffer.readIndex + i) % Buffer.SIZE];
             }
-            buffer.first = (buffer.first + read) % Buffer.SIZE;
+            buffer.readIndex = (buffer.readIndex + read) % Buffer.SIZE;
             buffer.count -= read;
             if (buffer.sink != null) {
                 buffer.sink.changed();
@@ -81,7 +81,7 @@ public final class Pipes {
         }
 
         @Override
-        int ready() {
+        int readyEvents() {
             return (buffer.count < Buffer.SIZE ? SocketCalls.OUT : 0)
                     | (buffer.source == null ? SocketCalls.ERROR : 0);
         }
@@ -98,7 +98,7 @@ public final class Pipes {
             }
             int written = Math.min(length, Buffer.SIZE - buffer.count);
             for (int i = 0; i < written; i++) {
-                int place = (buffer.first + buffer.count + i) % Buffer.SIZE;
+                int place = (buffer.readIndex + buffer.count + i) % Buffer.SIZE;
                 buffer.bytes[place] = from[offset + i];
             }
             buffer.count += written;
@@ -120,7 +120,7 @@ public final class Pipes {
         private boolean isSet;
 
         @Override
-        int ready() {
+        int readyEvents() {
             return SocketCalls.OUT | (isSet ? SocketCalls.IN : 0);
         }
 
@@ -130,7 +130,7 @@ public final class Pipes {
 
     @InPlaceOf(EventFD.class)
     public static int eventfd0() throws IOException {
-        return Descriptors.areOwn() ? Descriptors.add(new Counter()) : EventFD.eventfd0();
+        return Descriptors.isInProgram() ? Descriptors.add(new Counter()) : EventFD.eventfd0();
     }
 
     @InPlaceOf(EventFD.class)
@@ -147,7 +147,7 @@ public final class Pipes {
 
     @InPlaceOf(IOUtil.class)
     public static long makePipe(boolean blocking) throws IOException {
-        if (!Descriptors.areOwn()) {
+        if (!Descriptors.isInProgram()) {
             return IOUtil.makePipe(blocking);
         }
         var buffer = new Buffer();

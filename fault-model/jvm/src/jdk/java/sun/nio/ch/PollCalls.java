@@ -39,7 +39,7 @@ public final class PollCalls {
 
     private static int await(Descriptor descriptor, int events, long millis) {
         return millis == 0
-                ? EmptyPolls.chargeIfZero(descriptor.ready(events))
+                ? EmptyPolls.chargeIfZero(descriptor.readyEvents(events))
                 : descriptor.await(
                         events,
                         millis < 0 ? Descriptor.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis));
@@ -84,7 +84,7 @@ public final class PollCalls {
 
     @InPlaceOf(EPoll.class)
     public static int create() throws IOException {
-        return Descriptors.areOwn() ? Descriptors.add(new PollSet()) : EPoll.create();
+        return Descriptors.isInProgram() ? Descriptors.add(new PollSet()) : EPoll.create();
     }
 
     @InPlaceOf(EPoll.class)
@@ -103,12 +103,12 @@ public final class PollCalls {
             return EPoll.wait(set, array, most, timeout);
         }
         if (!(Descriptors.find(set) instanceof PollSet found)) {
-            throw new IOException(Errno.text(Errno.EBADF));
+            throw new IOException(Errno.message(Errno.EBADF));
         }
         if (timeout == 0) {
-            return EmptyPolls.chargeIfZero(found.take(array, most));
+            return EmptyPolls.chargeIfZero(found.drainReadyEvents(array, most));
         }
         await(found, SocketCalls.IN, timeout);
-        return found.take(array, most);
+        return found.drainReadyEvents(array, most);
     }
 }

@@ -25,29 +25,29 @@ final class PollSet extends Descriptor {
 
     /// A descriptor in the set.
     final class Member {
-        private final int number;
+        private final int descriptorNumber;
         private final Descriptor descriptor;
         private int events;
 
-        private Member(int number, Descriptor descriptor) {
-            this.number = number;
+        private Member(int descriptorNumber, Descriptor descriptor) {
+            this.descriptorNumber = descriptorNumber;
             this.descriptor = descriptor;
         }
 
-        private int found() {
-            return events == 0 ? 0 : descriptor.ready(events & ~EPoll.EPOLLONESHOT);
+        private int readyEvents() {
+            return events == 0 ? 0 : descriptor.readyEvents(events & ~EPoll.EPOLLONESHOT);
         }
 
         void changed() {
-            if (found() != 0 && candidates.add(this)) {
+            if (readyEvents() != 0 && candidates.add(this)) {
                 PollSet.this.changed();
             }
         }
 
         void leave() {
-            members.remove(number, this);
+            members.remove(descriptorNumber, this);
             candidates.remove(this);
-            descriptor.left(this);
+            descriptor.removeMembership(this);
         }
     }
 
@@ -63,7 +63,7 @@ final class PollSet extends Descriptor {
             }
             member = new Member(number, descriptor);
             members.put(number, member);
-            descriptor.joined(member);
+            descriptor.addMembership(member);
         } else if (member == null) {
             return Errno.ENOENT;
         }
@@ -79,15 +79,15 @@ final class PollSet extends Descriptor {
     /// Writes the ready events to a native array, as `epoll_wait` does.
     ///
     /// @return the number of events
-    int take(long array, int most) {
+    int drainReadyEvents(long array, int most) {
         int count = 0;
         for (var member : List.copyOf(candidates)) {
-            int found = member.found();
+            int found = member.readyEvents();
             candidates.remove(member);
             if (found != 0) {
                 long event = EPoll.getEvent(array, count++);
                 UNSAFE.putInt(event + EPoll.OFFSETOF_EVENTS, found);
-                UNSAFE.putInt(event + EPoll.OFFSETOF_FD, member.number);
+                UNSAFE.putInt(event + EPoll.OFFSETOF_FD, member.descriptorNumber);
                 if ((member.events & EPoll.EPOLLONESHOT) != 0) {
                     member.events = 0;
                 } else {
@@ -102,9 +102,9 @@ final class PollSet extends Descriptor {
     }
 
     @Override
-    int ready() {
+    int readyEvents() {
         for (Iterator<Member> each = candidates.iterator(); each.hasNext(); ) {
-            if (each.next().found() != 0) {
+            if (each.next().readyEvents() != 0) {
                 return SocketCalls.IN;
             }
             each.remove();

@@ -37,19 +37,19 @@ public final class ProcessDisk {
             SharedSecrets.getJavaIOFileDescriptorAccess();
 
     /// Stands for the current position of a file.
-    private static final long CURRENT = Long.MIN_VALUE;
+    private static final long CURRENT_POSITION = Long.MIN_VALUE;
 
     private final Disk disk;
     private final FileOperations operations;
 
     /// By descriptor number; looked up, never iterated.
-    private final Map<Integer, OpenFile> open = new HashMap<>();
+    private final Map<Integer, OpenFile> openFiles = new HashMap<>();
 
     /// The sync that follows each write, by descriptor number; looked up, never iterated.
-    private final Map<Integer, SyncMode> synchronous = new HashMap<>();
+    private final Map<Integer, SyncMode> syncModes = new HashMap<>();
 
     /// The numbers of open files that are devices, and so not on the disk.
-    private final BitSet special = new BitSet();
+    private final BitSet deviceDescriptors = new BitSet();
 
     private final Devices devices = new Devices();
     private final FolderWatch.Watches watches = new FolderWatch.Watches();
@@ -62,20 +62,20 @@ public final class ProcessDisk {
     /// A thread of the program, which can wait for the disk.
     private final class ProgramThread implements FileOperations.Caller {
         @Override
-        public <T> T enterDisk(Supplier<T> task) {
-            return outside(task);
+        public <T> T callDiskModel(Supplier<T> task) {
+            return callAsSimulator(task);
         }
 
         @Override
-        public boolean stalls(EntryCall begun, String call, String path) {
-            if (!outside(disk::isStallDue) || isPinned()) {
+        public boolean stallIfDue(EntryCall begun, String call, String path) {
+            if (!callAsSimulator(disk::isStallDue) || isPinned()) {
                 return false;
             }
-            outside(() -> {
+            callAsSimulator(() -> {
                 begun.end(false);
                 return null;
             });
-            store(resumed -> disk.stall(call, path, resumed));
+            awaitDiskOperation(resumed -> disk.stall(call, path, resumed));
             return true;
         }
     }
@@ -125,34 +125,36 @@ public final class ProcessDisk {
         return "/proc/self/fd/" + file;
     }
 
-    private static <T> T outside(Supplier<T> task) {
+    private static <T> T callAsSimulator(Supplier<T> task) {
         return ProgramThreads.outside(task);
     }
 
     /// Throws if the disk fails the read that is about to happen.
     public static void beforeReading(FileDescriptor file) throws IOException {
         var own = here();
-        if (own != null && own.disk.isFailing()) {
+        if (own != null && own.disk.canReadsFail()) {
             check(own.operations.beforeReading(inode(file), path(file)));
         }
     }
 
     /// Whether the disk of the calling program has free space.
-    public static boolean hasRoom() {
+    public static boolean hasFreeSpace() {
         var own = here();
-        return own == null || outside(own.disk::hasRoom);
+        return own == null || callAsSimulator(own.disk::hasFreeSpace);
     }
 
     /// The number of real links to a file that the calling program must not see.
-    public static int hiddenLinks(long device, long number) {
+    public static int hiddenLinkCount(long device, long number) {
         var own = here();
-        return own == null ? 0 : outside(() -> own.disk.hiddenLinks(new Inode(device, number)));
+        return own == null
+                ? 0
+                : callAsSimulator(() -> own.disk.hiddenLinkCount(new Inode(device, number)));
     }
 
     /// Lets a planned kill or crash fall before a file call.
-    private void mayStall(String call, String path) {
-        if (outside(disk::isStallDue) && !isPinned()) {
-            store(resumed -> disk.stall(call, path, resumed));
+    private void stallIfDue(String call, String path) {
+        if (callAsSimulator(disk::isStallDue) && !isPinned()) {
+            awaitDiskOperation(resumed -> disk.stall(call, path, resumed));
         }
     }
 
@@ -189,7 +191,7 @@ public final class ProcessDisk {
 
     /// Writes at the current position, or at the end if the file was opened for appending.
     public static long write(FileDescriptor file, long length, Change write) throws IOException {
-        return write(file, CURRENT, length, write);
+        return write(file, CURRENT_POSITION, length, write);
     }
 
     /// Writes at a position, which Linux ignores if the file was opened for appending.
@@ -201,19 +203,21 @@ public final class ProcessDisk {
         if (own == null || own.isDevice(file)) {
             return write.apply(length);
         }
-        own.mayStall("write", path(file));
+        own.stallIfDue("write", path(file));
         long from =
                 DESCRIPTORS.getAppend(file)
                         ? UnixFileDispatcherImpl.size0(file)
-                        : position == CURRENT ? UnixFileDispatcherImpl.seek0(file, -1) : position;
+                        : position == CURRENT_POSITION
+                                ? UnixFileDispatcherImpl.seek0(file, -1)
+                                : position;
         var inode = inode(file);
         long result = own.change(file, inode, from, length, write);
-        var mode = own.synchronous.get(DESCRIPTORS.get(file));
+        var mode = own.syncModes.get(DESCRIPTORS.get(file));
         if (mode != null) {
             check(
-                    own.store(stored ->
-                            own.description(file)
-                                    .force(inode, path(file), mode, from, result, stored)));
+                    own.awaitDiskOperation(stored ->
+                            own.openFileDescription(file)
+                                    .fsync(inode, path(file), mode, from, result, stored)));
         }
         return result;
     }
@@ -222,10 +226,10 @@ public final class ProcessDisk {
     public static long resize(FileDescriptor file, long size, Change resize) throws IOException {
         var own = here();
         if (own == null || own.isDevice(file)) {
-            return resize.apply(Disk.ALL);
+            return resize.apply(Disk.WHOLE_FILE);
         }
-        own.mayStall("resize", path(file));
-        return own.change(file, inode(file), size, Disk.ALL, resize);
+        own.stallIfDue("resize", path(file));
+        return own.change(file, inode(file), size, Disk.WHOLE_FILE, resize);
     }
 
     private long change(FileDescriptor file, Inode inode, long from, long length, Change change)
@@ -250,80 +254,87 @@ public final class ProcessDisk {
 
     private void notifyWatches(int file) {
         if (!watches.isEmpty()) {
-            PathNames.linkedPath(file).ifPresent(watches::modified);
+            PathNames.realPathIfExists(file).ifPresent(watches::onModified);
         }
     }
 
     /// Truncates a file that has just been opened.
     public void empty(FileDescriptor file) throws IOException {
         if (!isDevice(file) && UnixFileDispatcherImpl.size0(file) > 0) {
-            change(file, inode(file), 0, Disk.ALL, _ -> UnixFileDispatcherImpl.truncate0(file, 0));
+            change(
+                    file,
+                    inode(file),
+                    0,
+                    Disk.WHOLE_FILE,
+                    _ -> UnixFileDispatcherImpl.truncate0(file, 0));
         }
     }
 
     /// Called before a file is opened with truncation.
     ///
     /// @param real its real path
-    public void beforeEmptying(String real) {
-        if (outside(() -> new File(real).length()) > 0) {
-            mayStall("truncation", real);
+    public void beforeTruncation(String real) {
+        if (callAsSimulator(() -> new File(real).length()) > 0) {
+            stallIfDue("truncation", real);
         }
     }
 
     /// The calling program has opened a real path, in any mode.
-    public static void opened(FileDescriptor file, String real) {
+    public static void onOpened(FileDescriptor file, String real) {
         var own = here();
         if (own != null) {
             own.devices.register(file, real);
-            own.open.put(DESCRIPTORS.get(file), outside(own.disk::open));
+            own.openFiles.put(DESCRIPTORS.get(file), callAsSimulator(own.disk::open));
         }
     }
 
     /// A descriptor that the program has not opened itself counts as opened now.
-    private OpenFile description(FileDescriptor file) {
-        return open.computeIfAbsent(DESCRIPTORS.get(file), _ -> disk.open());
+    private OpenFile openFileDescription(FileDescriptor file) {
+        return openFiles.computeIfAbsent(DESCRIPTORS.get(file), _ -> disk.open());
     }
 
     /// A file is open for writing from now on.
     ///
     /// @param mode the sync that follows each write; null for none
-    public void openedForWriting(FileDescriptor file, SyncMode mode) {
-        synchronous.put(DESCRIPTORS.get(file), mode);
-        special.set(DESCRIPTORS.get(file), !FileAttributes.opened(DESCRIPTORS.get(file)));
+    public void onOpenedForWriting(FileDescriptor file, SyncMode mode) {
+        syncModes.put(DESCRIPTORS.get(file), mode);
+        deviceDescriptors.set(
+                DESCRIPTORS.get(file), !FileAttributes.timestampIfCreated(DESCRIPTORS.get(file)));
     }
 
     private boolean isDevice(FileDescriptor file) {
-        return file.valid() && special.get(DESCRIPTORS.get(file));
+        return file.valid() && deviceDescriptors.get(DESCRIPTORS.get(file));
     }
 
     /// Performs an fsync, and waits for it.
     ///
     /// @return 0, or a negated [Errno]
-    public int force(FileDescriptor file, SyncMode mode) throws IOException {
-        mayStall("fsync", path(file));
+    public int fsync(FileDescriptor file, SyncMode mode) throws IOException {
+        stallIfDue("fsync", path(file));
         var key = inode(file);
-        return store(stored -> description(file).force(key, path(file), mode, 0, Disk.ALL, stored));
+        return awaitDiskOperation(stored ->
+                openFileDescription(file).fsync(key, path(file), mode, 0, Disk.WHOLE_FILE, stored));
     }
 
     /// Performs an `msync` of a memory-mapped range, and waits for it.
-    public void forceMemory(long address, long length) throws IOException {
-        check(store(stored -> disk.force(address, length, stored)));
+    public void msync(long address, long length) throws IOException {
+        check(awaitDiskOperation(stored -> disk.msync(address, length, stored)));
     }
 
     void map(FileDescriptor file, long from, long length, long address, boolean writes)
             throws IOException {
         var key = inode(file);
-        outside(() -> {
-            disk.reuse(address, length);
+        callAsSimulator(() -> {
+            disk.dropStaleMappings(address, length);
             if (writes) {
-                description(file).map(key, path(file), from, length, address);
+                openFileDescription(file).map(key, path(file), from, length, address);
             }
             return null;
         });
     }
 
     void unmap(long address) {
-        outside(() -> {
+        callAsSimulator(() -> {
             disk.unmap(address);
             return null;
         });
@@ -332,24 +343,24 @@ public final class ProcessDisk {
     /// A thread's uninterruptible wait for a disk operation.
     private static final class Wait {
         private final Thread thread = Thread.currentThread();
-        private boolean isOver;
+        private boolean isDone;
         private int result;
 
         void end(int result) {
             this.result = result;
-            isOver = true;
+            isDone = true;
             LockSupport.unpark(thread);
         }
     }
 
-    private int store(Consumer<IntConsumer> request) {
+    private int awaitDiskOperation(Consumer<IntConsumer> request) {
         var wait = new Wait();
-        outside(() -> {
+        callAsSimulator(() -> {
             request.accept(wait::end);
             return null;
         });
         boolean isInterrupted = false;
-        while (!wait.isOver) {
+        while (!wait.isDone) {
             LockSupport.park(this);
             isInterrupted |= Thread.interrupted();
         }
@@ -361,7 +372,7 @@ public final class ProcessDisk {
 
     private static long check(long result) throws IOException {
         if (result < 0) {
-            throw new IOException(Errno.text((int) -result));
+            throw new IOException(Errno.message((int) -result));
         }
         return result;
     }

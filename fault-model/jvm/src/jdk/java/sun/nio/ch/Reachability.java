@@ -40,7 +40,7 @@ public final class Reachability {
                 return false;
             }
             descriptor.await(SocketCalls.OUT, TimeUnit.MILLISECONDS.toNanos(millis));
-            int result = call(socket::connected);
+            int result = call(socket::connectResult);
             return result == 0 || result == -Errno.ECONNREFUSED;
         } finally {
             Descriptors.close(number);

@@ -13,7 +13,7 @@ final class SocketDescriptor extends Descriptor implements Stream {
 
     SocketDescriptor(SocketCalls calls) {
         this.calls = calls;
-        calls.watch(this::changed);
+        calls.addReadinessListener(this::changed);
     }
 
     /// The socket in the simulated network stack.
@@ -27,14 +27,14 @@ final class SocketDescriptor extends Descriptor implements Stream {
     }
 
     @Override
-    int ready() {
-        return calls.ready();
+    int readyEvents() {
+        return calls.readyEvents();
     }
 
     @Override
     public int read(byte[] to, int offset, int length) {
         int count = call(() -> calls.read(to, offset, length));
-        Computation.doOwedWork();
+        Computation.runPendingWork();
         return count;
     }
 
@@ -50,8 +50,8 @@ final class SocketDescriptor extends Descriptor implements Stream {
 
     @Override
     void awaitClosed() {
-        if (calls instanceof TcpCalls tcp && tcp.linger() > 0) {
-            await(SocketCalls.HANGUP, tcp.linger());
+        if (calls instanceof TcpCalls tcp && tcp.lingerNanos() > 0) {
+            await(SocketCalls.HANGUP, tcp.lingerNanos());
         }
     }
 }

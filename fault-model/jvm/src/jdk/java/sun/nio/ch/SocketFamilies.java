@@ -25,7 +25,7 @@ public final class SocketFamilies {
         try {
             return provider.openSocketChannel(family);
         } catch (UnsupportedOperationException e) {
-            throw refused(family, e);
+            throw recordRefusal(family, e);
         }
     }
 
@@ -36,11 +36,11 @@ public final class SocketFamilies {
         try {
             return provider.openServerSocketChannel(family);
         } catch (UnsupportedOperationException e) {
-            throw refused(family, e);
+            throw recordRefusal(family, e);
         }
     }
 
-    private static RuntimeException refused(ProtocolFamily family, RuntimeException thrown) {
+    private static RuntimeException recordRefusal(ProtocolFamily family, RuntimeException thrown) {
         var what =
                 family == StandardProtocolFamily.UNIX ? "a Unix domain socket" : "an IPv6 socket";
         return Limitations.refuse(

@@ -12,13 +12,13 @@ import java.io.IOException;
 public final class Transfers {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
-    private static final long FIRST = Unsafe.ARRAY_BYTE_BASE_OFFSET;
+    private static final long ARRAY_BASE_OFFSET = Unsafe.ARRAY_BYTE_BASE_OFFSET;
 
     /// The size of `struct iovec`: an address and a length.
-    private static final int VECTOR = 2 * Long.BYTES;
+    private static final int IOVEC_SIZE = 2 * Long.BYTES;
 
     /// The most bytes that one call transfers, which bounds the temporary array.
-    private static final int MOST = 1 << 20;
+    private static final int MAX_TRANSFER_BYTES = 1 << 20;
 
     private Transfers() {}
 
@@ -29,18 +29,18 @@ public final class Transfers {
 
     /// Reads into native memory.
     static int read(long address, int length, Call call) throws IOException {
-        var bytes = new byte[Math.min(length, MOST)];
+        var bytes = new byte[Math.min(length, MAX_TRANSFER_BYTES)];
         int count = call.apply(bytes, bytes.length);
         if (count > 0) {
-            UNSAFE.copyMemory(bytes, FIRST, null, address, count);
+            UNSAFE.copyMemory(bytes, ARRAY_BASE_OFFSET, null, address, count);
         }
         return count;
     }
 
     /// Writes from native memory.
     static int write(long address, int length, Call call) throws IOException {
-        var bytes = new byte[Math.min(length, MOST)];
-        UNSAFE.copyMemory(null, address, bytes, FIRST, bytes.length);
+        var bytes = new byte[Math.min(length, MAX_TRANSFER_BYTES)];
+        UNSAFE.copyMemory(null, address, bytes, ARRAY_BASE_OFFSET, bytes.length);
         return call.apply(bytes, bytes.length);
     }
 
@@ -49,10 +49,10 @@ public final class Transfers {
     }
 
     /// Transfers each element of an `iovec` array in turn, and stops at the first short transfer.
-    private static long each(long vectors, int count, Part part) throws IOException {
+    private static long transferEachIovec(long vectors, int count, Part part) throws IOException {
         long all = 0;
         for (int i = 0; i < count; i++) {
-            long vector = vectors + (long) i * VECTOR;
+            long vector = vectors + (long) i * IOVEC_SIZE;
             int length = (int) UNSAFE.getLong(vector + Long.BYTES);
             int done = part.apply(UNSAFE.getLong(vector), length);
             if (done < 0) {
@@ -98,13 +98,15 @@ public final class Transfers {
     public static long readv0(FileDescriptor file, long vectors, int count) throws IOException {
         return Descriptors.isReal(file)
                 ? SocketDispatcher.readv0(file, vectors, count)
-                : each(vectors, count, (address, length) -> read0(file, address, length));
+                : transferEachIovec(
+                        vectors, count, (address, length) -> read0(file, address, length));
     }
 
     @InPlaceOf(SocketDispatcher.class)
     public static long writev0(FileDescriptor file, long vectors, int count) throws IOException {
         return Descriptors.isReal(file)
                 ? SocketDispatcher.writev0(file, vectors, count)
-                : each(vectors, count, (address, length) -> write0(file, address, length));
+                : transferEachIovec(
+                        vectors, count, (address, length) -> write0(file, address, length));
     }
 }

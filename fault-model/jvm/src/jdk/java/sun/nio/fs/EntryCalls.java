@@ -26,15 +26,19 @@ public final class EntryCalls {
         }
         boolean isNew =
                 disk.watches().isEmpty() || !ProgramThreads.outside(() -> new File(path).exists());
-        long result = disk.operations().create(path, () -> result(call));
-        return (isNew ? notified(disk, null, path, result) : result) == 0;
+        long result = disk.operations().create(path, () -> runForResult(call));
+        return (isNew ? notifyWatches(disk, null, path, result) : result) == 0;
     }
 
     public static <E extends Exception> boolean delete(String path, Call<E> call) throws E {
         var disk = ProcessDisk.here();
         return disk == null
                 ? call.run()
-                : notified(disk, path, null, disk.operations().delete(path, () -> result(call)))
+                : notifyWatches(
+                                disk,
+                                path,
+                                null,
+                                disk.operations().delete(path, () -> runForResult(call)))
                         == 0;
     }
 
@@ -44,8 +48,8 @@ public final class EntryCalls {
         if (disk == null) {
             return call.run();
         }
-        long result = disk.operations().rename(from, to, () -> result(call));
-        return (from.equals(to) ? result : notified(disk, from, to, result)) == 0;
+        long result = disk.operations().rename(from, to, () -> runForResult(call));
+        return (from.equals(to) ? result : notifyWatches(disk, from, to, result)) == 0;
     }
 
     /// Creates a directory.
@@ -56,12 +60,12 @@ public final class EntryCalls {
     public static <E extends Exception> long makeDirectory(String path, Call<E> call) throws E {
         var disk = ProcessDisk.here();
         return disk == null
-                ? result(call)
-                : notified(
+                ? runForResult(call)
+                : notifyWatches(
                         disk,
                         null,
                         path,
-                        disk.operations().makeDirectory(path, () -> result(call)));
+                        disk.operations().makeDirectory(path, () -> runForResult(call)));
     }
 
     /// Sets attributes of the file at a path.
@@ -70,18 +74,18 @@ public final class EntryCalls {
         if (disk == null) {
             return call.run();
         }
-        boolean hasSucceeded = disk.operations().setAttributes(path, () -> result(call)) == 0;
+        boolean hasSucceeded = disk.operations().setAttributes(path, () -> runForResult(call)) == 0;
         if (hasSucceeded) {
-            disk.watches().modified(path);
+            disk.watches().onModified(path);
         }
         return hasSucceeded;
     }
 
-    private static <E extends Exception> long result(Call<E> call) throws E {
+    private static <E extends Exception> long runForResult(Call<E> call) throws E {
         return call.run() ? 0 : -Errno.EPERM;
     }
 
-    private static long notified(ProcessDisk disk, String from, String to, long result) {
+    private static long notifyWatches(ProcessDisk disk, String from, String to, long result) {
         if (result == 0) {
             disk.watches().moved(from, to);
         }

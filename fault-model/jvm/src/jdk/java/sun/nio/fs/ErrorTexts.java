@@ -13,7 +13,7 @@ public final class ErrorTexts {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static byte[] strerror(int number) {
         return ProgramThreads.isHere()
-                ? Util.toBytes(Errno.text(number))
+                ? Util.toBytes(Errno.message(number))
                 : UnixNativeDispatcher.strerror(number);
     }
 }

@@ -15,33 +15,33 @@ import java.util.List;
 /// they are the time at which a program first reads the attributes after the change.
 public final class FileAttributes {
 
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final byte[] USER = Util.toBytes("user");
 
     /// 100 GB in blocks.
-    private static final long BLOCK = 4096;
+    private static final long BLOCK_SIZE = 4096;
 
-    private static final long BLOCKS = (100L << 30) / BLOCK;
+    private static final long TOTAL_BLOCKS = (100L << 30) / BLOCK_SIZE;
 
     private FileAttributes() {}
 
     private static SimulatedJvm jvm() {
         var jvm = ProgramThreads.jvm();
-        return jvm == null || jvm.folder() == null ? null : jvm;
+        return jvm == null || jvm.fileSystem() == null ? null : jvm;
     }
 
     @InPlaceOf(UnixFileAttributes.class)
     public static UnixFileAttributes get(UnixPath path, boolean followsLinks) throws UnixException {
-        return seen(path, followsLinks, UnixFileAttributes.get(path, followsLinks));
+        return visibleAttributes(path, followsLinks, UnixFileAttributes.get(path, followsLinks));
     }
 
     @InPlaceOf(UnixFileAttributes.class)
     public static UnixFileAttributes getIfExists(UnixPath path) throws UnixException {
         var attributes = UnixFileAttributes.getIfExists(path);
-        return attributes == null ? null : seen(path, true, attributes);
+        return attributes == null ? null : visibleAttributes(path, true, attributes);
     }
 
-    private static UnixFileAttributes seen(
+    private static UnixFileAttributes visibleAttributes(
             UnixPath path, boolean followsLinks, UnixFileAttributes attributes)
             throws UnixException {
         var jvm = jvm();
@@ -49,33 +49,37 @@ public final class FileAttributes {
             return attributes;
         }
         var name = path.toAbsolutePath().toString();
-        var real = followsLinks ? jvm.folder().real(name) : jvm.folder().entry(name);
+        var real = followsLinks ? jvm.fileSystem().real(name) : jvm.fileSystem().entry(name);
         if (attributes.isSymbolicLink()) {
             attributes.st_size = PathNames.readlink(path).length;
         }
         if (!attributes.isDirectory() && attributes.st_nlink > 1) {
-            attributes.st_nlink -= ProcessDisk.hiddenLinks(attributes.st_dev, attributes.st_ino);
+            attributes.st_nlink -=
+                    ProcessDisk.hiddenLinkCount(attributes.st_dev, attributes.st_ino);
         }
-        if (real.equals(name) || !jvm.folder().isOwn(real)) { // A file of the real machine.
-            setTime(attributes, Platform.BEGINNING);
-        } else if (jvm.isReal(attributes.st_mtime_sec)) {
+        if (real.equals(name)
+                || !jvm.fileSystem().isModifiable(real)) { // A file of the real machine.
+            setTime(attributes, Platform.DEFAULT_START_EPOCH_NANOS);
+        } else if (jvm.isRealTimestamp(attributes.st_mtime_sec)) {
             long now = jvm.epochNanos();
             UnixNativeDispatcher.utimensat(
                     UnixConstants.AT_FDCWD,
-                    PathNames.followedIf(followsLinks, path),
+                    PathNames.followFinalLinkIf(followsLinks, path),
                     now,
                     now,
                     followsLinks ? 0 : UnixConstants.AT_SYMLINK_NOFOLLOW);
             setTime(attributes, now);
         } else {
-            setTime(attributes, attributes.st_mtime_sec * SECOND + attributes.st_mtime_nsec);
+            setTime(
+                    attributes,
+                    attributes.st_mtime_sec * NANOS_PER_SECOND + attributes.st_mtime_nsec);
         }
         return attributes;
     }
 
     private static void setTime(UnixFileAttributes attributes, long nanos) {
-        attributes.st_mtime_sec = Math.floorDiv(nanos, SECOND);
-        attributes.st_mtime_nsec = Math.floorMod(nanos, SECOND);
+        attributes.st_mtime_sec = Math.floorDiv(nanos, NANOS_PER_SECOND);
+        attributes.st_mtime_nsec = Math.floorMod(nanos, NANOS_PER_SECOND);
         attributes.st_atime_sec = attributes.st_mtime_sec;
         attributes.st_atime_nsec = attributes.st_mtime_nsec;
         attributes.st_ctime_sec = attributes.st_mtime_sec;
@@ -86,10 +90,10 @@ public final class FileAttributes {
     /// Timestamps a file that a program has opened, if the call created it.
     ///
     /// @return whether it is a regular file, as opposed to a device such as `/dev/null`
-    public static boolean opened(int file) {
+    public static boolean timestampIfCreated(int file) {
         try {
             var attributes = UnixFileAttributes.get(file);
-            if (attributes.isRegularFile() && jvm().isReal(attributes.st_mtime_sec)) {
+            if (attributes.isRegularFile() && jvm().isRealTimestamp(attributes.st_mtime_sec)) {
                 written(file);
             }
             return attributes.isRegularFile();
@@ -121,11 +125,11 @@ public final class FileAttributes {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void statvfs(UnixPath path, UnixFileStoreAttributes attributes)
             throws UnixException {
-        UnixNativeDispatcher.statvfs(PathNames.followed(path), attributes);
+        UnixNativeDispatcher.statvfs(PathNames.followFinalLink(path), attributes);
         if (jvm() != null) {
-            attributes.f_frsize = BLOCK;
-            attributes.f_blocks = BLOCKS;
-            attributes.f_bfree = ProcessDisk.hasRoom() ? BLOCKS : 0;
+            attributes.f_frsize = BLOCK_SIZE;
+            attributes.f_blocks = TOTAL_BLOCKS;
+            attributes.f_bfree = ProcessDisk.hasFreeSpace() ? TOTAL_BLOCKS : 0;
             attributes.f_bavail = attributes.f_bfree;
         }
     }

@@ -8,15 +8,15 @@ import io.faultline.jdk.InPlaceOf;
 /// lie in the past, which distinguishes them from the ones that the real kernel sets.
 public final class FileDates {
 
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private FileDates() {}
 
     /// The JDK can set a time before 1970 only in whole seconds.
-    private static long stored(long nanos) {
-        long offset = ProgramProcess.startDateOffset() * SECOND;
+    private static long toStoredTime(long nanos) {
+        long offset = ProgramProcess.startDateOffset() * NANOS_PER_SECOND;
         return offset != 0 && nanos < offset
-                ? Math.floorDiv(nanos - offset, SECOND) * SECOND
+                ? Math.floorDiv(nanos - offset, NANOS_PER_SECOND) * NANOS_PER_SECOND
                 : nanos - offset;
     }
 
@@ -29,13 +29,14 @@ public final class FileDates {
 
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
     public static void futimens0(int file, long accessed, long modified) throws UnixException {
-        UnixNativeDispatcher.futimens0(file, stored(accessed), stored(modified));
+        UnixNativeDispatcher.futimens0(file, toStoredTime(accessed), toStoredTime(modified));
     }
 
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)
     public static void utimensat0(int directory, long path, long accessed, long modified, int flags)
             throws UnixException {
-        UnixNativeDispatcher.utimensat0(directory, path, stored(accessed), stored(modified), flags);
+        UnixNativeDispatcher.utimensat0(
+                directory, path, toStoredTime(accessed), toStoredTime(modified), flags);
     }
 
     @InPlaceOf(value = UnixNativeDispatcher.class, forPrograms = true)

@@ -19,8 +19,8 @@ public final class FileOpenings {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static int open(UnixPath path, int flags, int mode) throws UnixException {
         int exclusive = UnixConstants.O_NOFOLLOW | UnixConstants.O_EXCL;
-        var resolved = PathNames.followedIf((flags & exclusive) == 0, path);
-        var folder = PathNames.folder();
+        var resolved = PathNames.followFinalLinkIf((flags & exclusive) == 0, path);
+        var folder = PathNames.fileSystem();
         if (folder == null) {
             return UnixNativeDispatcher.open(resolved, flags, mode);
         }
@@ -34,7 +34,7 @@ public final class FileOpenings {
                 writes && disk != null
                         ? openForWriting(disk, resolved, real, flags, mode)
                         : UnixNativeDispatcher.open(resolved, flags, mode);
-        ProcessDisk.opened(IOUtil.newFD(file), real);
+        ProcessDisk.onOpened(IOUtil.newFD(file), real);
         return file;
     }
 
@@ -43,7 +43,7 @@ public final class FileOpenings {
             throws UnixException {
         boolean truncates = (flags & UnixConstants.O_TRUNC) != 0;
         if (truncates) {
-            disk.beforeEmptying(real);
+            disk.beforeTruncation(real);
         }
         int[] file = {-1};
         PathMutationCalls.SystemCall open =
@@ -52,12 +52,12 @@ public final class FileOpenings {
                                 UnixNativeDispatcher.open(
                                         path, flags & ~UnixConstants.O_TRUNC, mode);
         if ((flags & UnixConstants.O_CREAT) == 0) {
-            open.make();
+            open.invoke();
         } else {
             EntryCalls.create(real, open);
         }
         var descriptor = IOUtil.newFD(file[0]);
-        disk.openedForWriting(descriptor, OpenFlags.syncAfterWrite(flags));
+        disk.onOpenedForWriting(descriptor, OpenFlags.syncAfterWrite(flags));
         if (truncates) {
             try {
                 disk.empty(descriptor);

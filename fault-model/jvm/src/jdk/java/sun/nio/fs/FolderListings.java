@@ -14,7 +14,8 @@ import java.util.Queue;
 public final class FolderListings {
 
     /// The entries not yet returned, by directory handle.
-    private static final Map<Long, Queue<byte[]>> OPEN = new HashMap<>(); // never iterated
+    private static final Map<Long, Queue<byte[]>> REMAINING_ENTRIES =
+            new HashMap<>(); // never iterated
 
     private FolderListings() {}
 
@@ -23,10 +24,10 @@ public final class FolderListings {
         if (!ProgramThreads.isHere()) {
             return UnixNativeDispatcher.readdir(folder);
         }
-        var names = OPEN.get(folder);
+        var names = REMAINING_ENTRIES.get(folder);
         if (names == null) {
             names = read(folder);
-            OPEN.put(folder, names);
+            REMAINING_ENTRIES.put(folder, names);
         }
         return names.poll();
     }
@@ -45,7 +46,7 @@ public final class FolderListings {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void closedir(long folder) throws UnixException {
         if (ProgramThreads.isHere()) {
-            OPEN.remove(folder);
+            REMAINING_ENTRIES.remove(folder);
         }
         UnixNativeDispatcher.closedir(folder);
     }

@@ -37,7 +37,7 @@ public final class FolderWatch extends AbstractWatchService {
         }
 
         /// The content or the attributes of a file have changed.
-        public void modified(String path) {
+        public void onModified(String path) {
             signal(ENTRY_MODIFY, path);
         }
 
@@ -51,11 +51,13 @@ public final class FolderWatch extends AbstractWatchService {
                 signal(ENTRY_CREATE, to);
             }
             for (var key : List.copyOf(keys)) {
-                if (key.real.equals(to == null ? from : to)) { // Its directory is gone.
+                if (key.realPath.equals(to == null ? from : to)) { // Its directory is gone.
                     key.cancel();
                     key.signal();
-                } else if (from != null && to != null && (key.real + "/").startsWith(from + "/")) {
-                    key.real = to + key.real.substring(from.length());
+                } else if (from != null
+                        && to != null
+                        && (key.realPath + "/").startsWith(from + "/")) {
+                    key.realPath = to + key.realPath.substring(from.length());
                 }
             }
         }
@@ -63,8 +65,8 @@ public final class FolderWatch extends AbstractWatchService {
         private void signal(WatchEvent.Kind<Path> kind, String path) {
             int slash = path.lastIndexOf('/');
             for (var key : List.copyOf(keys)) {
-                if (key.real.length() == slash
-                        && path.startsWith(key.real)
+                if (key.realPath.length() == slash
+                        && path.startsWith(key.realPath)
                         && key.kinds.contains(kind)) {
                     key.signalEvent(kind, Path.of(path.substring(slash + 1)));
                 }
@@ -85,16 +87,16 @@ public final class FolderWatch extends AbstractWatchService {
     @Override
     WatchKey register(Path folder, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers)
             throws IOException {
-        var kinds = checked(events, modifiers);
+        var kinds = validateEventKinds(events, modifiers);
         if (!isOpen()) {
             throw new ClosedWatchServiceException();
         }
         if (!Files.readAttributes(folder, BasicFileAttributes.class).isDirectory()) {
             throw new NotDirectoryException(folder.toString());
         }
-        var real = PathNames.folder().real(folder.toString());
+        var real = PathNames.fileSystem().real(folder.toString());
         for (var key : keys) {
-            if (key.watcher() == this && key.real.equals(real)) {
+            if (key.watcher() == this && key.realPath.equals(real)) {
                 key.kinds = kinds;
                 return key;
             }
@@ -103,7 +105,7 @@ public final class FolderWatch extends AbstractWatchService {
         return keys.getLast();
     }
 
-    private static List<WatchEvent.Kind<?>> checked(
+    private static List<WatchEvent.Kind<?>> validateEventKinds(
             WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
         var kinds = new ArrayList<WatchEvent.Kind<?>>();
         for (var kind : List.of(events)) {
@@ -132,12 +134,12 @@ public final class FolderWatch extends AbstractWatchService {
     }
 
     private final class Key extends AbstractWatchKey {
-        private String real;
+        private String realPath;
         private List<WatchEvent.Kind<?>> kinds;
 
-        Key(Path folder, String real, List<WatchEvent.Kind<?>> kinds) {
+        Key(Path folder, String realPath, List<WatchEvent.Kind<?>> kinds) {
             super(folder, FolderWatch.this);
-            this.real = real;
+            this.realPath = realPath;
             this.kinds = kinds;
         }
 

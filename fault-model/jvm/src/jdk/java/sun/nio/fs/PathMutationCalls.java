@@ -14,11 +14,11 @@ public final class PathMutationCalls {
     /// A system call that fails by throwing.
     @FunctionalInterface
     interface SystemCall extends EntryCalls.Call<UnixException> {
-        void make() throws UnixException;
+        void invoke() throws UnixException;
 
         @Override
         default boolean run() throws UnixException {
-            make();
+            invoke();
             return true;
         }
     }
@@ -28,12 +28,12 @@ public final class PathMutationCalls {
     /// @return the real path of the entry; null outside a program
     /// @throws UnixException if the entry is read-only for the program
     private static String check(UnixPath path) throws UnixException {
-        var folder = PathNames.folder();
+        var folder = PathNames.fileSystem();
         if (folder == null) {
             return null;
         }
         var real = folder.entry(path.toString());
-        if (!folder.isOwn(real)) {
+        if (!folder.isModifiable(real)) {
             throw new UnixException(UnixConstants.EACCES);
         }
         return real;
@@ -45,7 +45,7 @@ public final class PathMutationCalls {
 
     private static void delete(UnixPath path, SystemCall call) throws UnixException {
         var real = check(path);
-        if (real != null && PathNames.folder().seen(real).equals("/")) {
+        if (real != null && PathNames.fileSystem().visiblePath(real).equals("/")) {
             throw new UnixException(UnixConstants.EACCES);
         }
         EntryCalls.delete(real, call);
@@ -61,14 +61,14 @@ public final class PathMutationCalls {
 
     /// The same for an open file: one that is open for reading still accepts new attributes.
     private static void setAttributes(int file, SystemCall call) throws UnixException {
-        var folder = PathNames.folder();
-        if (folder != null && !folder.isOwn(PathNames.real(file))) {
+        var folder = PathNames.fileSystem();
+        if (folder != null && !folder.isModifiable(PathNames.real(file))) {
             throw new UnixException(UnixConstants.EACCES);
         }
         ProcessDisk.setAttributes(
                 file,
                 () -> {
-                    call.make();
+                    call.invoke();
                     return 0;
                 });
     }
@@ -105,13 +105,13 @@ public final class PathMutationCalls {
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void chmod(UnixPath path, int mode) throws UnixException {
-        var followed = PathNames.followed(path);
+        var followed = PathNames.followFinalLink(path);
         setAttributes(followed, () -> UnixNativeDispatcher.chmod(followed, mode));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void chown(UnixPath path, int user, int group) throws UnixException {
-        var followed = PathNames.followed(path);
+        var followed = PathNames.followFinalLink(path);
         setAttributes(followed, () -> UnixNativeDispatcher.chown(followed, user, group));
     }
 

@@ -10,20 +10,20 @@ import java.util.Optional;
 /// host's private directory tree, like `chroot`.
 ///
 /// A path reaches the kernel with all symbolic links resolved except one at its end. System calls
-/// that follow that one, too, pass their path through [#followed].
+/// that follow that one, too, pass their path through [#followFinalLink].
 public final class PathNames {
 
     private PathNames() {}
 
     /// Returns the calling program's file tree; null outside a simulation, or if it has none.
-    static HostFileSystem folder() {
+    static HostFileSystem fileSystem() {
         var jvm = ProgramThreads.jvm();
-        return jvm == null ? null : jvm.folder();
+        return jvm == null ? null : jvm.fileSystem();
     }
 
     /// The path with `/.` appended, so that a link at its end is resolved like the others.
-    static UnixPath followed(UnixPath path) {
-        if (folder() == null) {
+    static UnixPath followFinalLink(UnixPath path) {
+        if (fileSystem() == null) {
             return path;
         }
         var name = path.asByteArray();
@@ -33,8 +33,8 @@ public final class PathNames {
         return new UnixPath(path.getFileSystem(), longer);
     }
 
-    static UnixPath followedIf(boolean followsLinks, UnixPath path) {
-        return followsLinks ? followed(path) : path;
+    static UnixPath followFinalLinkIf(boolean followsLinks, UnixPath path) {
+        return followsLinks ? followFinalLink(path) : path;
     }
 
     /// Returns the current real path of an open file.
@@ -45,7 +45,7 @@ public final class PathNames {
     }
 
     /// Returns the current real path of an open file; empty if the file has been deleted.
-    public static Optional<String> linkedPath(int file) {
+    public static Optional<String> realPathIfExists(int file) {
         try {
             return Optional.of(real(file)).filter(path -> !path.endsWith(" (deleted)"));
         } catch (UnixException e) {
@@ -55,7 +55,7 @@ public final class PathNames {
 
     @InPlaceOf(UnixPath.class)
     public static byte[] getByteArrayForSysCalls(UnixPath path) {
-        var folder = folder();
+        var folder = fileSystem();
         return folder == null
                 ? path.getByteArrayForSysCalls()
                 : Util.toBytes(folder.entry(path.toString()));
@@ -70,52 +70,52 @@ public final class PathNames {
     /// The working directory is the root.
     @InPlaceOf(UnixFileSystem.class)
     public static byte[] defaultDirectory(UnixFileSystem system) {
-        return folder() == null ? system.defaultDirectory() : new byte[] {'/'};
+        return fileSystem() == null ? system.defaultDirectory() : new byte[] {'/'};
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void stat(UnixPath path, UnixFileAttributes attributes) throws UnixException {
-        UnixNativeDispatcher.stat(followed(path), attributes);
+        UnixNativeDispatcher.stat(followFinalLink(path), attributes);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static int stat2(UnixPath path, UnixFileAttributes attributes) {
-        return UnixNativeDispatcher.stat2(followed(path), attributes);
+        return UnixNativeDispatcher.stat2(followFinalLink(path), attributes);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static int access(UnixPath path, int mode) {
-        return UnixNativeDispatcher.access(followed(path), mode);
+        return UnixNativeDispatcher.access(followFinalLink(path), mode);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static long opendir(UnixPath path) throws UnixException {
-        return UnixNativeDispatcher.opendir(followed(path));
+        return UnixNativeDispatcher.opendir(followFinalLink(path));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static byte[] realpath(UnixPath path) throws UnixException {
-        var real = UnixNativeDispatcher.realpath(followed(path));
-        var folder = folder();
-        return folder == null ? real : Util.toBytes(folder.seen(Util.toString(real)));
+        var real = UnixNativeDispatcher.realpath(followFinalLink(path));
+        var folder = fileSystem();
+        return folder == null ? real : Util.toBytes(folder.visiblePath(Util.toString(real)));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static byte[] readlink(UnixPath path) throws UnixException {
         var stored = UnixNativeDispatcher.readlink(path);
-        return folder() == null
+        return fileSystem() == null
                 ? stored
-                : Util.toBytes(HostFileSystem.target(Util.toString(stored)));
+                : Util.toBytes(HostFileSystem.linkTarget(Util.toString(stored)));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void symlink(byte[] target, UnixPath link) throws UnixException {
-        var folder = folder();
+        var folder = fileSystem();
         if (folder == null || target.length == 0) { // Linux refuses an empty target.
             UnixNativeDispatcher.symlink(target, link);
             return;
         }
-        folder.expectLinks();
+        folder.beforeSymlinkCreation();
         var stored = Util.toBytes(HostFileSystem.LINK_PREFIX + Util.toString(target));
         PathMutationCalls.create(link, () -> UnixNativeDispatcher.symlink(stored, link));
     }

@@ -10,66 +10,66 @@ public final class RelativeCalls {
     private RelativeCalls() {}
 
     /// Returns the absolute path, as the program sees it, of a name relative to an open directory.
-    private static UnixPath absolute(int directory, byte[] name) throws UnixException {
+    private static UnixPath absolutePath(int directory, byte[] name) throws UnixException {
         var path = new UnixPath(DefaultFileSystemProvider.instance().theFileSystem(), name);
         return path.isAbsolute() || directory == UnixConstants.AT_FDCWD
                 ? path
                 : new UnixPath(
                                 path.getFileSystem(),
-                                PathNames.folder().seen(PathNames.real(directory)))
+                                PathNames.fileSystem().visiblePath(PathNames.real(directory)))
                         .resolve(path);
     }
 
     /// The path for a call that follows links unless its flags have `AT_SYMLINK_NOFOLLOW`.
     static UnixPath resolve(int directory, UnixPath path, int flags) throws UnixException {
-        return PathNames.folder() == null
+        return PathNames.fileSystem() == null
                 ? path
-                : PathNames.followedIf(
+                : PathNames.followFinalLinkIf(
                         (flags & UnixConstants.AT_SYMLINK_NOFOLLOW) == 0,
-                        absolute(directory, path.asByteArray()));
+                        absolutePath(directory, path.asByteArray()));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static int openat(int directory, byte[] name, int flags, int mode) throws UnixException {
-        return PathNames.folder() == null
+        return PathNames.fileSystem() == null
                 ? UnixNativeDispatcher.openat(directory, name, flags, mode)
-                : FileOpenings.open(absolute(directory, name), flags, mode);
+                : FileOpenings.open(absolutePath(directory, name), flags, mode);
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void unlinkat(int directory, byte[] name, int flags) throws UnixException {
-        if (PathNames.folder() == null) {
+        if (PathNames.fileSystem() == null) {
             UnixNativeDispatcher.unlinkat(directory, name, flags);
         } else if ((flags & UnixConstants.AT_REMOVEDIR) == 0) {
-            PathMutationCalls.unlink(absolute(directory, name));
+            PathMutationCalls.unlink(absolutePath(directory, name));
         } else {
-            PathMutationCalls.rmdir(absolute(directory, name));
+            PathMutationCalls.rmdir(absolutePath(directory, name));
         }
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void renameat(int source, byte[] from, int target, byte[] to)
             throws UnixException {
-        if (PathNames.folder() == null) {
+        if (PathNames.fileSystem() == null) {
             UnixNativeDispatcher.renameat(source, from, target, to);
         } else {
-            PathMutationCalls.rename(absolute(source, from), absolute(target, to));
+            PathMutationCalls.rename(absolutePath(source, from), absolutePath(target, to));
         }
     }
 
     @InPlaceOf(UnixFileAttributes.class)
     public static UnixFileAttributes get(int directory, UnixPath path, boolean followsLinks)
             throws UnixException {
-        return PathNames.folder() == null
+        return PathNames.fileSystem() == null
                 ? UnixFileAttributes.get(directory, path, followsLinks)
-                : FileAttributes.get(absolute(directory, path.asByteArray()), followsLinks);
+                : FileAttributes.get(absolutePath(directory, path.asByteArray()), followsLinks);
     }
 
     @InPlaceOf(value = UnixFileAttributes.class, in = "sun.nio.fs.UnixSecureDirectoryStream")
     public static UnixFileAttributes get(int file) throws UnixException {
         var attributes = UnixFileAttributes.get(file);
-        return PathNames.folder() == null || attributes.nlink() == 0
+        return PathNames.fileSystem() == null || attributes.nlink() == 0
                 ? attributes
-                : FileAttributes.get(absolute(file, new byte[0]), false);
+                : FileAttributes.get(absolutePath(file, new byte[0]), false);
     }
 }

@@ -26,10 +26,10 @@ public interface Agents {
     interface Internals {
 
         /// The class that implements them in the patched JDK.
-        String CLASS = "java.lang.ProgramAgents";
+        String IMPLEMENTATION_CLASS = "java.lang.ProgramAgents";
 
         static Internals create() throws ReflectiveOperationException {
-            return (Internals) Class.forName(CLASS).getConstructor().newInstance();
+            return (Internals) Class.forName(IMPLEMENTATION_CLASS).getConstructor().newInstance();
         }
 
         /// Exports or opens a package of one module to another.
@@ -51,7 +51,7 @@ public interface Agents {
     byte[] transform(ClassLoader loader, String name, ProtectionDomain domain, byte[] bytes);
 
     /// The process has defined a class.
-    void defined(Class<?> type);
+    void onClassDefined(Class<?> type);
 
     Bootstrap bootstrap();
 

@@ -40,12 +40,12 @@ public interface ClassReuse {
     GuardedFile guard(byte[] type);
 
     /// Returns the class file that the loader would define for a name.
-    Optional<byte[]> onClassPath(String name);
+    Optional<byte[]> findOnClassPath(String name);
 
     /// The process defines a class in the loader, where an earlier one may have missed it.
     ///
     /// @param isAgain whether an earlier process has defined the same class
-    void defines(String name, boolean isAgain);
+    void onClassDefinition(String name, boolean isAgain);
 
     /// The process is unaffected, but has left state in its loader that cannot be reset.
     void retire();
@@ -54,5 +54,5 @@ public interface ClassReuse {
     void invalidateRun();
 
     /// The program loads a JNI library, whose state and class lookups the guards do not cover.
-    void loadsNativeCode();
+    void onNativeLibraryLoad();
 }

@@ -60,7 +60,7 @@ public interface GuestJvm {
     /// Returns the stacks of all live threads of all programs, without changing the run. No thread
     /// of a program may be running.
     static List<ThreadStack> threadStacks() {
-        return GuestJvmHooks.stacks.get();
+        return GuestJvmHooks.threadStacks.get();
     }
 
     /// The memory that a program keeps from being collected.
@@ -70,8 +70,8 @@ public interface GuestJvm {
     /// collecting garbage. No program can run in this JVM afterwards.
     ///
     /// @return empty if none holds a tenth of the heap
-    static Optional<Retained> dissect() {
-        return GuestJvmHooks.dissect.get();
+    static Optional<Retained> findLargestRetainer() {
+        return GuestJvmHooks.findLargestRetainer.get();
     }
 
     /// The simulated host.
@@ -114,8 +114,8 @@ public interface GuestJvm {
     List<Deadlock> newDeadlocks();
 
     /// Describes where the program waits, if none of its threads can ever run again.
-    Optional<String> hang();
+    Optional<String> describeHang();
 
     /// Whether the program has exited or was killed.
-    boolean isOver();
+    boolean hasTerminated();
 }

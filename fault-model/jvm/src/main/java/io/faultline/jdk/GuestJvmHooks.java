@@ -15,10 +15,10 @@ final class GuestJvmHooks {
     static Runnable end = () -> {};
 
     /// Finds the process that retains the most memory.
-    static Supplier<Optional<GuestJvm.Retained>> dissect = Optional::empty;
+    static Supplier<Optional<GuestJvm.Retained>> findLargestRetainer = Optional::empty;
 
     /// Takes a thread dump of all processes.
-    static Supplier<List<GuestJvm.ThreadStack>> stacks = List::of;
+    static Supplier<List<GuestJvm.ThreadStack>> threadStacks = List::of;
 
     /// Whether all processes are suspended until they are ended.
     static boolean isFrozen;

@@ -30,6 +30,7 @@ public interface Launch {
     /// @return empty if the host has no such command
     Optional<CommandResult> run(List<String> command, String directory);
 
-    /// The seconds by which the scenario's start date is after [Platform#BEGINNING].
+    /// The seconds by which the scenario's start date is after
+    /// [Platform#DEFAULT_START_EPOCH_NANOS].
     long startDateOffset();
 }

@@ -9,14 +9,14 @@ import java.util.List;
 public interface NativeCode {
 
     /// The allowed JNI libraries besides the built-in ones, as substrings of their file names.
-    List<String> libraries();
+    List<String> allowedLibraries();
 
     /// The layout of `struct stat` that JNI libraries for this machine expect.
     StatLayout statLayout();
 
     /// Records that the program has loaded a JNI library, which runs as real code.
-    void loaded(String library);
+    void recordLibraryLoad(String library);
 
     /// Records the first call of a simulated C function since the process started.
-    void simulated(String function);
+    void recordSimulatedCall(String function);
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 public interface Platform {
 
     /// The default wall-clock time at the start of a run, 2026-01-01, in nanoseconds since 1970.
-    long BEGINNING = HostFileSystem.INITIAL_TIME;
+    long DEFAULT_START_EPOCH_NANOS = HostFileSystem.INITIAL_MTIME_NANOS;
 
     /// The environment variable that names the file to which the Antithesis SDK writes.
     String SDK_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
@@ -29,13 +29,13 @@ public interface Platform {
     long epochNanos();
 
     /// Returns 64 random bits, determined by the seed of the run.
-    long chance();
+    long randomLong();
 
     /// Charges the running thread CPU time.
-    void work(long nanos);
+    void chargeCpuTime(long nanos);
 
     /// Returns the processor time of the requests that the running thread has read, and clears it.
-    long takeOwedWork();
+    long takePendingCpuTime();
 
     /// Does work on the host's processors.
     ///
@@ -43,7 +43,7 @@ public interface Platform {
     void compute(long nanos, Runnable completed);
 
     /// Schedules a runnable thread, now or after a short seeded delay.
-    void ready(Step step);
+    void scheduleRunnable(Step step);
 
     /// The execution of a thread until it next blocks or yields.
     interface Step {
@@ -52,7 +52,7 @@ public interface Platform {
 
         /// Explains why a stalled step will not finish; null if it still may. A watchdog thread
         /// calls this.
-        String obstacle(Stall stall);
+        String explainStall(Stall stall);
     }
 
     /// How a step that takes long has used the processor.
@@ -69,11 +69,11 @@ public interface Platform {
 
     /// Samples the number of preemption points until the next preemption; negative if preemption is
     /// off.
-    int stepsUntilInterruption();
+    int pointsUntilPreemption();
 
     /// Begins a wait of the running thread while it is pinned to its carrier, as it is in a static
     /// initialiser or under a native frame.
-    Stay stay();
+    Stay beginPinnedWait();
 
     /// A wait that blocks an OS thread.
     interface Stay {
@@ -109,7 +109,7 @@ public interface Platform {
     String hostsFile();
 
     /// The host's file system; null if the program sees the real machine's files.
-    HostFileSystem folder();
+    HostFileSystem fileSystem();
 
     /// The disk that holds those files; null if there is none.
     Disk disk();
@@ -121,31 +121,31 @@ public interface Platform {
     void report(GuestReport report);
 
     /// The program has written to the output of the Antithesis SDK.
-    void sdkOutput(byte[] text);
+    void writeSdkOutput(byte[] text);
 
     /// A thread has not caught an exception, or an assertion has failed.
     ///
     /// @param exception its class and message
     /// @param stack its stack trace, with those of its causes
-    void failed(String thread, String exception, String stack, boolean isAssertion);
+    void onThreadFailure(String thread, String exception, String stack, boolean isAssertion);
 
     /// A wait has returned spuriously, for the first time at this line of the program.
-    void wokeSpuriously(String thread, String location);
+    void onSpuriousWakeUp(String thread, String location);
 
     /// Aborts the run, because the program attempts something that cannot be simulated.
     ///
     /// @param why a human-readable reason
-    void refuse(String why);
+    void abortRun(String why);
 
     /// The program has shown that it needs a feature that was refused with an exception.
     ///
     /// @param reason what was refused and the remedy, as a predicate of the host's name
     /// @param isFatal whether a thread or the process ends because of it
-    void needed(String reason, boolean isFatal);
+    void onRefusedFeatureNeeded(String reason, boolean isFatal);
 
     /// Code of the JDK or of Faultline has failed to link: ends the run with an internal error.
-    void breakDown(LinkageError error);
+    void abortWithInternalError(LinkageError error);
 
     /// The program has exited, explicitly or because its last non-daemon thread ended.
-    void ended(int status);
+    void onExit(int status);
 }

@@ -15,7 +15,7 @@ public record Address(int host, int port) {
     public static final int BROADCAST = -1;
 
     /// Formats an address in dotted-decimal notation, as in `10.0.0.1`.
-    public static String text(int host) {
+    public static String format(int host) {
         return (host >>> 24)
                 + "."
                 + (host >>> 16 & 0xFF)

@@ -8,7 +8,7 @@ import java.util.function.IntConsumer;
 public interface Disk {
 
     /// A length that covers the whole file.
-    long ALL = Long.MAX_VALUE;
+    long WHOLE_FILE = Long.MAX_VALUE;
 
     /// Identifies a real file, whatever its names.
     record Inode(long device, long number) {}
@@ -34,7 +34,7 @@ public interface Disk {
         /// Syncs a directory, or the pages of a file that overlap a range of bytes.
         ///
         /// @param stored called on completion with 0, or a negated [Errno]
-        void force(
+        void fsync(
                 Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
 
         /// Registers a writable memory mapping of a part of the file.
@@ -50,13 +50,13 @@ public interface Disk {
     ///
     /// @param path a path by which the real file can be opened now
     /// @param from the first byte that changes, or the new length
-    /// @param length [#ALL] if the length is set
+    /// @param length [#WHOLE_FILE] if the length is set
     /// @return how much of `length` may be written, which is less if the disk is full; or a negated
     ///   [Errno] if nothing may
-    long change(Inode file, String path, long from, long length);
+    long beforeChange(Inode file, String path, long from, long length);
 
-    /// The call that [#change] announced has succeeded.
-    void changed(Inode file);
+    /// The call that [#beforeChange] announced has succeeded.
+    void afterChange(Inode file);
 
     /// Reports that a program has set the timestamps or permissions of a file or directory.
     ///
@@ -68,12 +68,12 @@ public interface Disk {
     /// @param from the real path that disappears; null for a creation
     /// @param to the real path that appears; null for a deletion
     /// @return null if the call cannot change anything, such as creating a file that exists
-    EntryCall changeEntry(String from, String to);
+    EntryCall beginEntryChange(String from, String to);
 
     /// A program is about to swap two directory entries.
     ///
     /// @return null if the call cannot change anything
-    EntryCall exchangeEntries(String one, String other);
+    EntryCall beginEntryExchange(String one, String other);
 
     /// Reserves the blocks of a range of bytes, as `fallocate` does.
     ///
@@ -81,10 +81,10 @@ public interface Disk {
     int reserve(Inode file, String path, long from, long length);
 
     /// The number of real links to a file that the disk keeps in order to undo deletions.
-    int hiddenLinks(Inode file);
+    int hiddenLinkCount(Inode file);
 
     /// Whether any space is free.
-    boolean hasRoom();
+    boolean hasFreeSpace();
 
     /// Whether the file call that a program is about to make should [stall][#stall].
     boolean isStallDue();
@@ -96,24 +96,24 @@ public interface Disk {
     /// @param resumed receives 0 if the program survives after all
     void stall(String call, String path, IntConsumer resumed);
 
-    /// Whether reads can currently fail. If not, callers may skip [#read].
-    boolean isFailing();
+    /// Whether reads can currently fail. If not, callers may skip [#beforeRead].
+    boolean canReadsFail();
 
     /// Announces a read of a file.
     ///
     /// @return 0, or a negated [Errno] if the read fails
-    int read(Inode file, String path);
+    int beforeRead(Inode file, String path);
 
     /// A range of addresses belongs to a new mapping of any mode. Older mappings there are gone:
     /// the garbage collector unmaps without notice.
-    void reuse(long address, long length);
+    void dropStaleMappings(long address, long length);
 
     /// Removes the memory mapping at an address.
     void unmap(long address);
 
     /// Syncs all files and directories, as `syncfs` does.
-    void forceAll(IntConsumer stored);
+    void syncfs(IntConsumer stored);
 
     /// Syncs the mapped pages that overlap a range of addresses.
-    void force(long address, long length, IntConsumer stored);
+    void msync(long address, long length, IntConsumer stored);
 }

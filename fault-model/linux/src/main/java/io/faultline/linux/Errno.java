@@ -69,7 +69,7 @@ public final class Errno {
     private Errno() {}
 
     /// Returns the `strerror` message for a value.
-    public static String text(int number) {
+    public static String message(int number) {
         return switch (number) {
             case EPERM -> "Operation not permitted";
             case ENOENT -> "No such file or directory";

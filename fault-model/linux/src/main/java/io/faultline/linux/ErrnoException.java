@@ -8,7 +8,7 @@ public final class ErrnoException extends RuntimeException {
     private final int errno;
 
     public ErrnoException(int errno) {
-        super(Errno.text(errno), null, false, false);
+        super(Errno.message(errno), null, false, false);
         this.errno = errno;
     }
 

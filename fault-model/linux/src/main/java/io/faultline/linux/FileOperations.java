@@ -33,23 +33,23 @@ public final class FileOperations {
         Caller SIMULATOR =
                 new Caller() {
                     @Override
-                    public <T> T enterDisk(Supplier<T> task) {
+                    public <T> T callDiskModel(Supplier<T> task) {
                         return task.get();
                     }
 
                     @Override
-                    public boolean stalls(Disk.EntryCall begun, String call, String path) {
+                    public boolean stallIfDue(Disk.EntryCall begun, String call, String path) {
                         return false;
                     }
                 };
 
         /// Runs code of the disk model.
-        <T> T enterDisk(Supplier<T> task);
+        <T> T callDiskModel(Supplier<T> task);
 
         /// If a stall is due, cancels a change that has begun, and waits for the end of the stall.
         ///
         /// @return whether it has done so
-        boolean stalls(Disk.EntryCall begun, String call, String path);
+        boolean stallIfDue(Disk.EntryCall begun, String call, String path);
     }
 
     public FileOperations(Disk disk, Caller caller) {
@@ -65,7 +65,7 @@ public final class FileOperations {
 
     /// Creates a directory, which needs a free block.
     public <E extends Exception> long makeDirectory(String path, Call<E> call) throws E {
-        return caller.enterDisk(() -> disk.hasRoom() || new File(path).exists())
+        return caller.callDiskModel(() -> disk.hasFreeSpace() || new File(path).exists())
                 ? create(path, call)
                 : -Errno.ENOSPC;
     }
@@ -80,19 +80,21 @@ public final class FileOperations {
 
     /// Swaps two entries atomically, as `RENAME_EXCHANGE` does.
     public <E extends Exception> long exchange(String one, String other, Call<E> call) throws E {
-        return complete(caller.enterDisk(() -> disk.exchangeEntries(one, other)), call);
+        return runEntryChange(
+                caller.callDiskModel(() -> disk.beginEntryExchange(one, other)), call);
     }
 
     private <E extends Exception> long changeEntry(
             String name, String from, String to, Call<E> call) throws E {
-        var change = caller.enterDisk(() -> disk.changeEntry(from, to));
-        if (change != null && caller.stalls(change, name, from == null ? to : from)) {
-            change = caller.enterDisk(() -> disk.changeEntry(from, to));
+        var change = caller.callDiskModel(() -> disk.beginEntryChange(from, to));
+        if (change != null && caller.stallIfDue(change, name, from == null ? to : from)) {
+            change = caller.callDiskModel(() -> disk.beginEntryChange(from, to));
         }
-        return complete(change, call);
+        return runEntryChange(change, call);
     }
 
-    private <E extends Exception> long complete(Disk.EntryCall change, Call<E> call) throws E {
+    private <E extends Exception> long runEntryChange(Disk.EntryCall change, Call<E> call)
+            throws E {
         long result = -1;
         try {
             result = call.run();
@@ -100,7 +102,7 @@ public final class FileOperations {
         } finally {
             boolean hasSucceeded = result >= 0;
             if (change != null) {
-                report(() -> change.end(hasSucceeded));
+                notifyDisk(() -> change.end(hasSucceeded));
             }
         }
     }
@@ -110,24 +112,24 @@ public final class FileOperations {
     /// @param path by which the file can be opened now
     public <E extends Exception> long write(
             Disk.Inode file, String path, long from, long length, Write<E> write) throws E {
-        long allowed = caller.enterDisk(() -> disk.change(file, path, from, length));
+        long allowed = caller.callDiskModel(() -> disk.beforeChange(file, path, from, length));
         if (allowed < 0) {
             return allowed;
         }
         long result = write.run(allowed);
-        report(() -> disk.changed(file));
+        notifyDisk(() -> disk.afterChange(file));
         return result;
     }
 
     /// Sets the length of a file.
     public <E extends Exception> long resize(Disk.Inode file, String path, long size, Call<E> call)
             throws E {
-        return write(file, path, size, Disk.ALL, _ -> call.run());
+        return write(file, path, size, Disk.WHOLE_FILE, _ -> call.run());
     }
 
     /// Reserves the blocks of a range of bytes, so that writes to it succeed on a full disk.
     public long reserve(Disk.Inode file, String path, long from, long length) {
-        return caller.enterDisk(() -> disk.reserve(file, path, from, length));
+        return caller.callDiskModel(() -> disk.reserve(file, path, from, length));
     }
 
     /// Sets a timestamp, the permissions, the owner or an extended attribute. A later `fsync` of
@@ -135,18 +137,18 @@ public final class FileOperations {
     public <E extends Exception> long setAttributes(String path, Call<E> call) throws E {
         long result = call.run();
         if (result >= 0) {
-            report(() -> disk.attributesChanged(path));
+            notifyDisk(() -> disk.attributesChanged(path));
         }
         return result;
     }
 
     /// The result of the disk for a read that is about to happen: 0, or a negated [Errno].
     public int beforeReading(Disk.Inode file, String path) {
-        return disk.isFailing() ? caller.enterDisk(() -> disk.read(file, path)) : 0;
+        return disk.canReadsFail() ? caller.callDiskModel(() -> disk.beforeRead(file, path)) : 0;
     }
 
-    private void report(Runnable change) {
-        caller.enterDisk(() -> {
+    private void notifyDisk(Runnable change) {
+        caller.callDiskModel(() -> {
             change.run();
             return null;
         });

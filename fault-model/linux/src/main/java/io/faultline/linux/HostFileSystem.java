@@ -7,7 +7,7 @@ public interface HostFileSystem {
 
     /// The modification time of the files that exist when a run begins: 2026-01-01, in nanoseconds
     /// since 1970.
-    long INITIAL_TIME = 1_767_225_600_000_000_000L;
+    long INITIAL_MTIME_NANOS = 1_767_225_600_000_000_000L;
 
     /// Where every host has the JDK, wherever it is really installed.
     String JAVA_HOME = "/usr/lib/jvm/java-25";
@@ -30,7 +30,7 @@ public interface HostFileSystem {
 
     /// The real path of a name with too many symbolic links. Every system call fails on it with
     /// `ELOOP`, because Linux follows at most 40.
-    String LOOP = "/proc/self/root".repeat(41) + LINK_PREFIX + "loop";
+    String SYMLINK_LOOP_PATH = "/proc/self/root".repeat(41) + LINK_PREFIX + "loop";
 
     /// Returns the real path of a file, after following all symbolic links.
     ///
@@ -41,25 +41,25 @@ public interface HostFileSystem {
     String entry(String name);
 
     /// Translates a real path back to the path that the program sees.
-    String seen(String real);
+    String visiblePath(String real);
 
     /// Whether the program may change the file at a real path. Its class path and the JDK are
     /// read-only.
-    boolean isOwn(String real);
+    boolean isModifiable(String real);
 
     /// The program is about to create a symbolic link.
-    void expectLinks();
+    void beforeSymlinkCreation();
 
     /// Whether the program may open a real file for writing.
     default boolean isWritable(String real) {
         return switch (real) {
             case NULL_DEVICE, ZERO_DEVICE, RANDOM_DEVICE, OUT_DEVICE, ERROR_DEVICE -> true;
-            default -> isOwn(real);
+            default -> isModifiable(real);
         };
     }
 
     /// The target of a symbolic link as the program gave it.
-    static String target(String stored) {
+    static String linkTarget(String stored) {
         return stored.startsWith(LINK_PREFIX) ? stored.substring(LINK_PREFIX.length()) : stored;
     }
 }

@@ -20,10 +20,10 @@ public interface SocketCalls {
     int PEER_CLOSED = 0x2000;
 
     /// Returns the ready events, as a bit mask.
-    int ready();
+    int readyEvents();
 
-    /// Registers a listener that is called whenever [#ready] may have changed.
-    void watch(Runnable changed);
+    /// Registers a listener that is called whenever [#readyEvents] may have changed.
+    void addReadinessListener(Runnable changed);
 
     /// Binds the socket to a local address.
     ///
@@ -38,10 +38,10 @@ public interface SocketCalls {
     int connect(int host, int port);
 
     /// The local address; its port is 0 until the socket is bound.
-    Address local();
+    Address localAddress();
 
     /// The peer's address; null if the socket is not connected.
-    Address remote();
+    Address remoteAddress();
 
     /// Reads received data.
     ///

@@ -5,7 +5,7 @@ package io.faultline.linux;
 public interface Sockets {
 
     /// The result of [#lookup] for an unknown name.
-    int UNKNOWN = 0;
+    int UNKNOWN_HOST = 0;
 
     /// The TCP port that `InetAddress.isReachable` probes when it has no privilege to use ICMP.
     int ECHO_PORT = 7;
@@ -19,7 +19,7 @@ public interface Sockets {
     /// The host's IPv4 address.
     int address();
 
-    /// The address of a host's own name, or [#UNKNOWN].
+    /// The address of a host's own name, or [#UNKNOWN_HOST].
     int lookup(String name);
 
     /// The addresses of an alias, in the order of one answer; empty if the name is no alias.

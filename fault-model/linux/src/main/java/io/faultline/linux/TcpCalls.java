@@ -16,7 +16,7 @@ public interface TcpCalls extends SocketCalls {
     /// Returns the result of a non-blocking connect.
     ///
     /// @return 0 if connected; a negated [Errno#EAGAIN] while in progress
-    int connected();
+    int connectResult();
 
     TcpInfo info();
 
@@ -31,6 +31,6 @@ public interface TcpCalls extends SocketCalls {
     int writeUrgent(byte value);
 
     /// How long [#close] must block its caller at most, in nanoseconds (`SO_LINGER`). The wait ends
-    /// earlier when [#ready] reports [#HANGUP]: the peer has acknowledged all data.
-    long linger();
+    /// earlier when [#readyEvents] reports [#HANGUP]: the peer has acknowledged all data.
+    long lingerNanos();
 }

@@ -10,12 +10,12 @@ public interface UdpCalls extends SocketCalls {
     int send(byte[] from, int offset, int length, Address to);
 
     /// The source address of the last datagram read.
-    Address sender();
+    Address lastSender();
 
     /// Joins or leaves a multicast group.
     ///
     /// @return 0, or a negated [Errno]
-    int join(int group, boolean joins);
+    int setMulticastMembership(int group, boolean joins);
 
     /// Removes the association with a peer.
     void disconnect();

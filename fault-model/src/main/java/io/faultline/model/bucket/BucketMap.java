@@ -30,36 +30,37 @@ import java.util.stream.Stream;
 public final class BucketMap {
 
     private final BucketSettings settings;
-    private final int partitions;
-    private final int reach;
-    private final long earlier;
-    private final int[] nodes;
+    private final int shardCount;
+    private final int replicaSpread;
+    private final long baseEpoch;
+    private final int[] nodeIndexByShard;
     private final String[] domains;
     private final long domainCount;
     private final List<Bucket> buckets = new ArrayList<>();
-    private final List<SortedSet<Integer>> concerned;
+    private final List<SortedSet<Integer>> bucketIdsByShard;
     private final int[] loads;
-    private final BitSet bare = new BitSet();
+    private final BitSet lostByOwnerBuckets = new BitSet();
 
     /// Creates the initial placement.
     ///
     /// @param spread the number of shards over which one shard's replicas are spread; default: all
-    /// @param earlier an upper bound on the epochs of earlier leadership terms
+    /// @param baseEpoch an upper bound on the epochs of earlier leadership terms
     /// @throws java.util.NoSuchElementException if the system has no buckets
-    public BucketMap(Topology topology, Optional<Integer> spread, long earlier) {
+    public BucketMap(Topology topology, Optional<Integer> spread, long baseEpoch) {
         this.settings = topology.buckets().orElseThrow();
-        this.partitions = topology.partitions();
-        this.reach = Math.min(spread.orElse(partitions), partitions - 1);
-        this.earlier = earlier;
-        this.nodes = topology.partitionIds().stream().mapToInt(topology::nodeIndexOf).toArray();
+        this.shardCount = topology.partitions();
+        this.replicaSpread = Math.min(spread.orElse(shardCount), shardCount - 1);
+        this.baseEpoch = baseEpoch;
+        this.nodeIndexByShard =
+                topology.partitionIds().stream().mapToInt(topology::nodeIndexOf).toArray();
         this.domains = topology.places().values().stream().map(this::domain).toArray(String[]::new);
         this.domainCount = Stream.of(domains).distinct().count();
-        this.concerned =
+        this.bucketIdsByShard =
                 Stream.generate(() -> (SortedSet<Integer>) new TreeSet<Integer>())
-                        .limit(partitions)
+                        .limit(shardCount)
                         .toList();
-        this.loads = new int[partitions];
-        topology.partitionIds().forEach(owner -> deal(owner, topology.entities()));
+        this.loads = new int[shardCount];
+        topology.partitionIds().forEach(owner -> createInitialBuckets(owner, topology.entities()));
     }
 
     /// Without a placement constraint, all locations are in one failure domain.
@@ -67,27 +68,28 @@ public final class BucketMap {
         return settings.apart().map(location::in).orElse("");
     }
 
-    private void deal(PartitionId owner, int entities) {
-        int size = home(owner).length;
+    private void createInitialBuckets(PartitionId owner, int entities) {
+        int size = initialBuckets(owner).length;
         for (int i = 0; i < size; i++) {
             int share = entities / size + (i < entities % size ? 1 : 0);
             var bucket = new Bucket(buckets.size(), share, 1, owner, List.of(), Optional.empty());
             for (int replica = 0; replica < settings.replicas(); replica++) {
-                var site = site(bucket, List.of(), _ -> true).orElseThrow();
-                bucket = with(bucket, 1, owner, and(bucket.replicas(), site));
+                var site = chooseReplicaShard(bucket, List.of(), _ -> true).orElseThrow();
+                bucket = withPlacement(bucket, 1, owner, append(bucket.replicas(), site));
             }
             buckets.add(bucket);
-            enter(bucket);
+            addToIndexes(bucket);
         }
     }
 
     /// The buckets that a shard owns initially.
-    private int[] home(PartitionId partition) {
-        return IntStream.range(first(partition.rank()), first(partition.rank() + 1)).toArray();
+    private int[] initialBuckets(PartitionId partition) {
+        return IntStream.range(firstBucketId(partition.rank()), firstBucketId(partition.rank() + 1))
+                .toArray();
     }
 
-    private int first(int rank) {
-        return (int) ((long) rank * settings.count() / partitions);
+    private int firstBucketId(int rank) {
+        return (int) ((long) rank * settings.count() / shardCount);
     }
 
     // Queries.
@@ -97,19 +99,21 @@ public final class BucketMap {
     }
 
     /// The buckets in which a shard is involved, ordered by id.
-    public List<Bucket> of(PartitionId partition) {
-        return concerned.get(partition.rank()).stream().map(buckets::get).toList();
+    public List<Bucket> bucketsInvolving(PartitionId partition) {
+        return bucketIdsByShard.get(partition.rank()).stream().map(buckets::get).toList();
     }
 
     /// The buckets that a shard owns, ordered by id.
     public List<Bucket> ownedBy(PartitionId partition) {
-        return of(partition).stream().filter(it -> it.owner().equals(partition)).toList();
+        return bucketsInvolving(partition).stream()
+                .filter(it -> it.owner().equals(partition))
+                .toList();
     }
 
     /// The other shards that now own buckets which a shard owned initially.
-    public SortedSet<PartitionId> heirsOf(PartitionId partition) {
+    public SortedSet<PartitionId> successorsOf(PartitionId partition) {
         var heirs = new TreeSet<PartitionId>();
-        for (int bucket : home(partition)) {
+        for (int bucket : initialBuckets(partition)) {
             heirs.add(get(bucket).owner());
         }
         heirs.remove(partition);
@@ -117,20 +121,20 @@ public final class BucketMap {
     }
 
     /// The number of replicas that a bucket lacks.
-    public int missing(int bucket) {
+    public int missingReplicaCount(int bucket) {
         return settings.replicas() - get(bucket).replicas().size();
     }
 
     /// Whether the owner of a bucket has lost its data.
-    public boolean isBare(int bucket) {
-        return bare.get(bucket);
+    public boolean hasOwnerLostData(int bucket) {
+        return lostByOwnerBuckets.get(bucket);
     }
 
     // Placement proposals.
 
     /// Chooses the shard that takes over a bucket if its owner fails: the least loaded healthy
     /// replica.
-    public Optional<PartitionId> heir(int bucket, Predicate<PartitionId> healthy) {
+    public Optional<PartitionId> chooseSuccessor(int bucket, Predicate<PartitionId> healthy) {
         return get(bucket).replicas().stream()
                 .filter(healthy)
                 .min(Comparator.comparingInt(replica -> loads[replica.rank()]));
@@ -140,20 +144,20 @@ public final class BucketMap {
     ///
     /// @param more the shards that are about to get one
     /// @param healthy which shards can take one
-    public Optional<PartitionId> site(
+    public Optional<PartitionId> chooseReplicaShard(
             Bucket bucket, Collection<PartitionId> more, Predicate<PartitionId> healthy) {
         var copies = new ArrayList<>(bucket.replicas());
         copies.add(bucket.owner());
         copies.addAll(more);
-        long fewest = fewestInADomain(copies);
+        long fewest = minCopiesPerDomain(copies);
         Optional<PartitionId> best = Optional.empty();
         long least = Long.MAX_VALUE;
-        for (int step = 0; step < partitions - 1 && least > fewest; step++) {
+        for (int step = 0; step < shardCount - 1 && least > fewest; step++) {
             long turn = (long) bucket.id() * settings.replicas() + step;
-            int offset = step < reach ? (int) (turn % reach) : step;
-            var site = new PartitionId((bucket.owner().rank() + 1 + offset) % partitions);
-            long neighbours = inDomainOf(site, copies);
-            if (neighbours < least && !isOnANodeOf(site, copies) && healthy.test(site)) {
+            int offset = step < replicaSpread ? (int) (turn % replicaSpread) : step;
+            var site = new PartitionId((bucket.owner().rank() + 1 + offset) % shardCount);
+            long neighbours = copiesInSameDomain(site, copies);
+            if (neighbours < least && !sharesNodeWith(site, copies) && healthy.test(site)) {
                 best = Optional.of(site);
                 least = neighbours;
             }
@@ -161,27 +165,31 @@ public final class BucketMap {
         return best;
     }
 
-    private long fewestInADomain(List<PartitionId> copies) {
+    private long minCopiesPerDomain(List<PartitionId> copies) {
         long used = copies.stream().map(copy -> domains[copy.rank()]).distinct().count();
         return used < domainCount
                 ? 0
-                : copies.stream().mapToLong(copy -> inDomainOf(copy, copies)).min().orElse(0);
+                : copies.stream()
+                        .mapToLong(copy -> copiesInSameDomain(copy, copies))
+                        .min()
+                        .orElse(0);
     }
 
-    private long inDomainOf(PartitionId site, List<PartitionId> copies) {
+    private long copiesInSameDomain(PartitionId site, List<PartitionId> copies) {
         var domain = domains[site.rank()];
         return copies.stream().filter(copy -> domains[copy.rank()].equals(domain)).count();
     }
 
-    private boolean isOnANodeOf(PartitionId site, List<PartitionId> copies) {
-        return copies.stream().anyMatch(copy -> nodes[copy.rank()] == nodes[site.rank()]);
+    private boolean sharesNodeWith(PartitionId site, List<PartitionId> copies) {
+        return copies.stream()
+                .anyMatch(copy -> nodeIndexByShard[copy.rank()] == nodeIndexByShard[site.rank()]);
     }
 
     /// Chooses the buckets to move to a shard so that its load is about that of the others. Each
     /// donor first returns the buckets that the shard owned initially.
     ///
     /// @param free which buckets may be moved
-    public List<Bucket> fill(
+    public List<Bucket> chooseBucketsToRebalance(
             PartitionId to, Collection<PartitionId> others, Predicate<Bucket> free) {
         var givers =
                 new PriorityQueue<Giver>(
@@ -192,7 +200,7 @@ public final class BucketMap {
         int load = loads[to.rank()];
         while (!givers.isEmpty()) {
             var giver = givers.remove();
-            var next = giver.next(to, free);
+            var next = giver.nextBucket(to, free);
             if (next.isPresent()) {
                 int entities = next.get().entities();
                 if (giver.load - entities < load + entities) {
@@ -218,26 +226,27 @@ public final class BucketMap {
             this.load = load;
         }
 
-        Optional<Bucket> next(PartitionId to, Predicate<Bucket> free) {
+        Optional<Bucket> nextBucket(PartitionId to, Predicate<Bucket> free) {
             if (buckets == null) {
                 buckets = new ArrayDeque<>();
                 var own = ownedBy(partition).stream().filter(free).toList();
-                own.stream().filter(bucket -> isHome(bucket, to)).forEach(buckets::add);
-                own.stream().filter(bucket -> !isHome(bucket, to)).forEach(buckets::add);
+                own.stream().filter(bucket -> isInitialOwner(bucket, to)).forEach(buckets::add);
+                own.stream().filter(bucket -> !isInitialOwner(bucket, to)).forEach(buckets::add);
             }
             return Optional.ofNullable(buckets.poll());
         }
     }
 
-    private boolean isHome(Bucket bucket, PartitionId partition) {
-        return bucket.id() >= first(partition.rank()) && bucket.id() < first(partition.rank() + 1);
+    private boolean isInitialOwner(Bucket bucket, PartitionId partition) {
+        return bucket.id() >= firstBucketId(partition.rank())
+                && bucket.id() < firstBucketId(partition.rank() + 1);
     }
 
     /// Chooses buckets with up to this many entities in total to move between two shards, or one
     /// larger bucket if the donor keeps at least the receiver's load.
     ///
     /// @param free which buckets may be moved
-    public List<Bucket> gift(
+    public List<Bucket> chooseBucketsToMove(
             PartitionId from, PartitionId to, int entities, Predicate<Bucket> free) {
         var given = new ArrayList<Bucket>();
         int left = entities;
@@ -253,8 +262,8 @@ public final class BucketMap {
     }
 
     /// Records that the owner of a bucket has lost its data.
-    public void lostByOwner(int bucket) {
-        bare.set(bucket);
+    public void recordOwnerDataLoss(int bucket) {
+        lostByOwnerBuckets.set(bucket);
     }
 
     // Decisions.
@@ -262,27 +271,28 @@ public final class BucketMap {
     /// Promotes a replica to owner, because the owner has failed.
     public Bucket promote(int bucket, PartitionId heir) {
         var known = get(bucket);
-        return decide(with(known, next(known), heir, without(known.replicas(), heir)));
+        return applyPlacement(
+                withPlacement(known, nextEpoch(known), heir, without(known.replicas(), heir)));
     }
 
     /// Transfers a bucket to a shard that has a copy, effective once the owner has handed it over.
     /// The former owner keeps a replica, unless another replica is better placed.
     public Bucket handOver(int bucket, PartitionId to) {
         var known = get(bucket);
-        var copies = and(without(known.replicas(), to), known.owner());
+        var copies = append(without(known.replicas(), to), known.owner());
         if (copies.size() > settings.replicas()) {
-            var all = and(copies, to);
+            var all = append(copies, to);
             var worst =
                     copies.reversed().stream()
-                            .max(Comparator.comparingLong(copy -> inDomainOf(copy, all)))
+                            .max(Comparator.comparingLong(copy -> copiesInSameDomain(copy, all)))
                             .orElseThrow();
             copies = without(copies, worst);
         }
-        return decide(
+        return applyPlacement(
                 new Bucket(
                         bucket,
                         known.entities(),
-                        next(known),
+                        nextEpoch(known),
                         to,
                         copies,
                         Optional.of(known.owner())));
@@ -291,67 +301,72 @@ public final class BucketMap {
     /// Makes a shard that has a copy a replica, which receives all further writes.
     public Bucket addReplica(int bucket, PartitionId site) {
         var known = get(bucket);
-        return decide(
-                with(
+        return applyPlacement(
+                withPlacement(
                         known,
-                        next(known),
+                        nextEpoch(known),
                         known.owner(),
-                        and(without(known.replicas(), site), site)));
+                        append(without(known.replicas(), site), site)));
     }
 
     /// Drops a shard's replica.
     public Bucket removeReplica(int bucket, PartitionId site) {
         var known = get(bucket);
-        return decide(with(known, next(known), known.owner(), without(known.replicas(), site)));
+        return applyPlacement(
+                withPlacement(
+                        known, nextEpoch(known), known.owner(), without(known.replicas(), site)));
     }
 
     /// Completes a handover: the new owner no longer waits for the former one.
-    public Bucket settle(int bucket) {
-        return decide(get(bucket).handedOver());
+    public Bucket completeHandover(int bucket) {
+        return applyPlacement(get(bucket).withHandoverCompleted());
     }
 
     /// Adopts all decisions of the previous controller, including those that have not reached any
     /// shard yet.
-    public void inherit(BucketMap before) {
-        before.buckets.stream().filter(it -> !it.equals(get(it.id()))).forEach(this::decide);
-        bare.or(before.bare);
+    public void adoptAll(BucketMap before) {
+        before.buckets.stream()
+                .filter(it -> !it.equals(get(it.id())))
+                .forEach(this::applyPlacement);
+        lostByOwnerBuckets.or(before.lostByOwnerBuckets);
     }
 
     /// Adopts another controller's decision about a bucket, if its epoch is newer.
     ///
     /// @param bucket as reported by a shard that stores it
-    public void learn(Bucket bucket) {
+    public void adoptIfNewer(Bucket bucket) {
         if (bucket.epoch() > get(bucket.id()).epoch()) {
-            decide(bucket);
+            applyPlacement(bucket);
         }
     }
 
-    private long next(Bucket bucket) {
-        return Math.max(bucket.epoch(), earlier) + 1;
+    private long nextEpoch(Bucket bucket) {
+        return Math.max(bucket.epoch(), baseEpoch) + 1;
     }
 
-    private Bucket decide(Bucket bucket) {
+    private Bucket applyPlacement(Bucket bucket) {
         if (!bucket.owner().equals(get(bucket.id()).owner())) {
-            bare.clear(bucket.id());
+            lostByOwnerBuckets.clear(bucket.id());
         }
-        leave(get(bucket.id()));
+        removeFromIndexes(get(bucket.id()));
         buckets.set(bucket.id(), bucket);
-        enter(bucket);
+        addToIndexes(bucket);
         return bucket;
     }
 
-    private void enter(Bucket bucket) {
+    private void addToIndexes(Bucket bucket) {
         loads[bucket.owner().rank()] += bucket.entities();
-        bucket.parties().forEach(each -> concerned.get(each.rank()).add(bucket.id()));
+        bucket.involvedShards().forEach(each -> bucketIdsByShard.get(each.rank()).add(bucket.id()));
     }
 
-    private void leave(Bucket bucket) {
+    private void removeFromIndexes(Bucket bucket) {
         loads[bucket.owner().rank()] -= bucket.entities();
-        bucket.parties().forEach(each -> concerned.get(each.rank()).remove(bucket.id()));
+        bucket.involvedShards()
+                .forEach(each -> bucketIdsByShard.get(each.rank()).remove(bucket.id()));
     }
 
     /// Keeps a pending handover unless the owner changes.
-    private static Bucket with(
+    private static Bucket withPlacement(
             Bucket bucket, long epoch, PartitionId owner, List<PartitionId> replicas) {
         return new Bucket(
                 bucket.id(),
@@ -362,7 +377,7 @@ public final class BucketMap {
                 bucket.from().filter(_ -> owner.equals(bucket.owner())));
     }
 
-    private static List<PartitionId> and(List<PartitionId> some, PartitionId one) {
+    private static List<PartitionId> append(List<PartitionId> some, PartitionId one) {
         return Stream.concat(some.stream(), Stream.of(one)).toList();
     }
 

@@ -8,39 +8,45 @@ import java.util.Optional;
 /// the chain of one full and any incremental checkpoints from which the shard can be restored.
 final class CheckpointHistory {
 
-    private final long retention;
-    private final int most;
-    private final List<Point> points = new ArrayList<>();
+    private final long retentionNanos;
+    private final int maxRetained;
+    private final List<Point> checkpoints = new ArrayList<>();
 
     /// A completed checkpoint.
     ///
-    /// @param at when its state was captured
-    /// @param work the working time that the state contains, in nanoseconds
+    /// @param capturedAt when its state was captured
+    /// @param workNanos the working time that the state contains, in nanoseconds
     /// @param bytes how much was written
     /// @param full whether it holds all state, as opposed to the changes since the previous one
     /// @param corrupt whether it is unreadable
-    /// @param safe the time from which it survives a crash
+    /// @param durableAt the time from which it survives a crash
     record Point(
-            int number, long at, long work, long bytes, boolean full, boolean corrupt, long safe) {}
+            int number,
+            long capturedAt,
+            long workNanos,
+            long bytes,
+            boolean full,
+            boolean corrupt,
+            long durableAt) {}
 
-    /// @param retention the maximum age of a checkpoint, in nanoseconds
-    /// @param most the maximum number of checkpoints
-    CheckpointHistory(long retention, int most) {
-        this.retention = retention;
-        this.most = most;
+    /// @param retentionNanos the maximum age of a checkpoint, in nanoseconds
+    /// @param maxRetained the maximum number of checkpoints
+    CheckpointHistory(long retentionNanos, int maxRetained) {
+        this.retentionNanos = retentionNanos;
+        this.maxRetained = maxRetained;
     }
 
     /// The newest checkpoint, which is the base of the next incremental one.
     Optional<Point> newest() {
-        return points.isEmpty() ? Optional.empty() : Optional.of(points.getLast());
+        return checkpoints.isEmpty() ? Optional.empty() : Optional.of(checkpoints.getLast());
     }
 
     /// The number of checkpoints since the last full one, inclusive.
-    int sinceFull() {
+    int countSinceFull() {
         int count = 0;
-        for (int i = points.size() - 1; i >= 0; i--) {
+        for (int i = checkpoints.size() - 1; i >= 0; i--) {
             count++;
-            if (points.get(i).full()) {
+            if (checkpoints.get(i).full()) {
                 break;
             }
         }
@@ -48,22 +54,23 @@ final class CheckpointHistory {
     }
 
     void add(Point point) {
-        points.add(point);
-        dropUnneeded(point.at());
+        checkpoints.add(point);
+        dropExpired(point.capturedAt());
     }
 
     /// Drops expired checkpoints, unless a retained incremental one depends on them.
-    private void dropUnneeded(long now) {
-        int first = firstOffered(now);
-        while (first > 0 && first < points.size() && !points.get(first).full()) {
+    private void dropExpired(long now) {
+        int first = firstRetainedIndex(now);
+        while (first > 0 && first < checkpoints.size() && !checkpoints.get(first).full()) {
             first--;
         }
-        points.subList(0, Math.min(first, points.size())).clear();
+        checkpoints.subList(0, Math.min(first, checkpoints.size())).clear();
     }
 
-    private int firstOffered(long now) {
-        int first = Math.max(0, points.size() - most);
-        while (first < points.size() && now - points.get(first).at() >= retention) {
+    private int firstRetainedIndex(long now) {
+        int first = Math.max(0, checkpoints.size() - maxRetained);
+        while (first < checkpoints.size()
+                && now - checkpoints.get(first).capturedAt() >= retentionNanos) {
             first++;
         }
         return first;
@@ -71,10 +78,10 @@ final class CheckpointHistory {
 
     /// Returns the chain to read, oldest first, for the newest readable checkpoint taken at or
     /// before the target time; empty if there is none.
-    List<Point> restorable(long target, long now) {
-        for (int i = points.size() - 1; i >= firstOffered(now); i--) {
-            if (points.get(i).at() <= target) {
-                var chain = chain(i);
+    List<Point> restoreChain(long target, long now) {
+        for (int i = checkpoints.size() - 1; i >= firstRetainedIndex(now); i--) {
+            if (checkpoints.get(i).capturedAt() <= target) {
+                var chain = chainEndingAt(i);
                 if (!chain.isEmpty() && chain.stream().noneMatch(Point::corrupt)) {
                     return chain;
                 }
@@ -83,26 +90,26 @@ final class CheckpointHistory {
         return List.of();
     }
 
-    private List<Point> chain(int last) {
+    private List<Point> chainEndingAt(int last) {
         int first = last;
-        while (first >= 0 && !points.get(first).full()) {
+        while (first >= 0 && !checkpoints.get(first).full()) {
             first--;
         }
-        return first < 0 ? List.of() : List.copyOf(points.subList(first, last + 1));
+        return first < 0 ? List.of() : List.copyOf(checkpoints.subList(first, last + 1));
     }
 
     /// Discards the checkpoints after the one to which the shard has rolled back.
-    void backTo(Point point) {
-        points.removeIf(each -> each.number() > point.number());
+    void rollBackTo(Point point) {
+        checkpoints.removeIf(each -> each.number() > point.number());
     }
 
     /// Discards the checkpoints that were still in the page cache when the node crashed.
-    void crash(long now) {
-        points.removeIf(each -> each.safe() > now);
+    void onCrash(long now) {
+        checkpoints.removeIf(each -> each.durableAt() > now);
     }
 
     /// Discards all checkpoints, because the disk is lost.
     void clear() {
-        points.clear();
+        checkpoints.clear();
     }
 }

@@ -17,26 +17,27 @@ public final class CheckpointInterval {
     ///
     /// @param write how long it takes to write a checkpoint
     /// @param failures the mean time between failures
-    public static Duration young(Duration write, Duration failures) {
-        return nanos(Math.sqrt(2.0 * write.toNanos() * failures.toNanos()));
+    public static Duration youngInterval(Duration write, Duration failures) {
+        return toDuration(Math.sqrt(2.0 * write.toNanos() * failures.toNanos()));
     }
 
     /// Daly's higher-order approximation.
     ///
     /// @param write how long it takes to write a checkpoint
     /// @param failures the mean time between failures
-    public static Duration daly(Duration write, Duration failures) {
+    public static Duration dalyInterval(Duration write, Duration failures) {
         double delta = write.toNanos();
         double mean = failures.toNanos();
         if (delta >= 2 * mean) {
             return failures;
         }
         double share = delta / (2 * mean);
-        return nanos(
-                young(write, failures).toNanos() * (1 + Math.sqrt(share) / 3 + share / 9) - delta);
+        return toDuration(
+                youngInterval(write, failures).toNanos() * (1 + Math.sqrt(share) / 3 + share / 9)
+                        - delta);
     }
 
-    private static Duration nanos(double nanos) {
+    private static Duration toDuration(double nanos) {
         return Duration.ofNanos(Math.round(nanos));
     }
 }

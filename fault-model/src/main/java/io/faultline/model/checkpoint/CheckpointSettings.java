@@ -84,7 +84,7 @@ public record CheckpointSettings(
                 Optional<Duration> unflushed)
         implements Part {
 
-    private static final Duration USUAL = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(5);
 
     public CheckpointSettings {
         if (interval.isPresent() && failures.isPresent()) {
@@ -108,7 +108,8 @@ public record CheckpointSettings(
                     "tolerated must be at least 0, and requires timeout");
         }
         failures.ifPresent(each -> Require.positive("failures", each));
-        if (!period(interval, failures, writing(duration, state, disk, compression)).isPositive()) {
+        if (!period(interval, failures, fullWriteTime(duration, state, disk, compression))
+                .isPositive()) {
             throw new IllegalArgumentException(
                     failures.isPresent()
                             ? "failures requires duration, or both state and disk: a checkpoint"
@@ -119,13 +120,14 @@ public record CheckpointSettings(
 
     /// The time from one checkpoint to the next.
     Duration period() {
-        return period(interval, failures, writing(duration, state, disk, compression));
+        return period(interval, failures, fullWriteTime(duration, state, disk, compression));
     }
 
     private static Duration period(
             Optional<Duration> interval, Optional<Duration> failures, Duration writing) {
-        return interval.or(() -> failures.map(mean -> CheckpointInterval.daly(writing, mean)))
-                .orElse(USUAL);
+        return interval.or(
+                        () -> failures.map(mean -> CheckpointInterval.dalyInterval(writing, mean)))
+                .orElse(DEFAULT_INTERVAL);
     }
 
     /// How long after its start an unfinished checkpoint is aborted; empty if it never is.
@@ -139,20 +141,20 @@ public record CheckpointSettings(
     }
 
     /// How long it takes to write a full checkpoint to an idle disk.
-    public Duration writing() {
-        return writing(duration, state, disk, compression);
+    public Duration fullWriteTime() {
+        return fullWriteTime(duration, state, disk, compression);
     }
 
-    private static Duration writing(
+    private static Duration fullWriteTime(
             Duration duration,
             Bytes state,
             Optional<Bandwidth> disk,
             Optional<Compression> compression) {
-        return duration.plusNanos(transfer(state.count(), disk, compression));
+        return duration.plusNanos(transferNanos(state.count(), disk, compression));
     }
 
     /// Returns the number of bytes of state that change in a period.
-    long changed(long nanos) {
+    long changedBytes(long nanos) {
         return changes.map(rate -> rate.perSecond().count() * (nanos / 1e9))
                 .map(bytes -> Math.min(state.count(), Math.round(bytes)))
                 .orElse(state.count());
@@ -160,11 +162,11 @@ public record CheckpointSettings(
 
     /// Returns the time to write or read data, in nanoseconds. Compression and disk I/O are
     /// pipelined, so the slower one determines it.
-    long transfer(long bytes) {
-        return transfer(bytes, disk, compression);
+    long transferNanos(long bytes) {
+        return transferNanos(bytes, disk, compression);
     }
 
-    private static long transfer(
+    private static long transferNanos(
             long bytes, Optional<Bandwidth> disk, Optional<Compression> compression) {
         double ratio = compression.map(Compression::ratio).orElse(1.0);
         long moving = disk.map(rate -> rate.nanosFor(bytes / ratio)).orElse(0L);

@@ -29,26 +29,26 @@ import java.util.Optional;
 @Entity
 public class Checkpointer extends Actor {
 
-    private static final Point SCRATCH = new Point(0, 0, 0, 0, true, false, 0);
+    private static final Point INITIAL_STATE = new Point(0, 0, 0, 0, true, false, 0);
 
     private final Partition partition;
     private final CheckpointSettings settings;
-    private final CheckpointHistory timeline;
+    private final CheckpointHistory history;
 
-    private long origin;
-    private int captured;
-    private boolean isIntact = true;
+    private long scheduleOrigin;
+    private int checkpointCount;
+    private boolean isStateIntact = true;
     private long crashedAt;
 
     // The work contained in the state when it was last restored, and the time of that restore.
-    private long worked;
+    private long workedNanos;
     private long workingSince;
-    private Optional<Writing> writing = Optional.empty();
+    private Optional<Writing> pendingWrite = Optional.empty();
     private boolean isReading;
     private boolean isStarting;
-    private int givenUp;
-    private Optional<CheckpointMessage.Restore> question = Optional.empty();
-    private Timer next;
+    private int consecutiveAborts;
+    private Optional<CheckpointMessage.Restore> pendingRestoreRequest = Optional.empty();
+    private Timer nextCheckpointTimer;
 
     /// A checkpoint that is not durable yet.
     record Writing(Point point, NodeDisk.Transfer transfer) {}
@@ -57,34 +57,34 @@ public class Checkpointer extends Actor {
         super(partition.id() + ".checkpointer", partition.host());
         this.partition = partition;
         this.settings = settings;
-        this.timeline =
+        this.history =
                 new CheckpointHistory(
                         settings.retention().toNanos(), settings.keep().orElse(Integer.MAX_VALUE));
     }
 
     /// Takes the first checkpoint, and schedules the next.
     public void start() {
-        origin = host().clock().counted();
+        scheduleOrigin = host().clock().counted();
         workingSince = Kronos.currentTime();
         this.due();
     }
 
     /// Returns the working time that the shard's state contains at a time, without lost work.
-    private long work(long until) {
-        return worked + until - workingSince;
+    private long workNanosAt(long until) {
+        return workedNanos + until - workingSince;
     }
 
     /// Starts a checkpoint, unless the previous one is still being written.
     public void due() {
         if (!settings.blocking()) {
             long interval = settings.period().toNanos();
-            scheduleIn(interval - (host().clock().counted() - origin) % interval);
+            scheduleIn(interval - (host().clock().counted() - scheduleOrigin) % interval);
         }
-        if (!host().isUp() || !isIntact) {
+        if (!host().isUp() || !isStateIntact) {
             return;
         }
-        writing.filter(this::isOverdue).ifPresent(_ -> abort(CheckpointFailure.TIMED_OUT));
-        writing.ifPresentOrElse(
+        pendingWrite.filter(this::isOverdue).ifPresent(_ -> abort(CheckpointFailure.TIMED_OUT));
+        pendingWrite.ifPresentOrElse(
                 last ->
                         Kronos.observe(
                                 new CheckpointSkipped(partition.id(), last.point().number())),
@@ -92,31 +92,31 @@ public class Checkpointer extends Actor {
     }
 
     private boolean isOverdue(Writing last) {
-        long since = Kronos.currentTime() - last.point().at();
+        long since = Kronos.currentTime() - last.point().capturedAt();
         return settings.timeout().filter(timeout -> since >= timeout.toNanos()).isPresent();
     }
 
     private void scheduleIn(long nanos) {
-        next = timer(nanos, Turn.TIMER.of(partition.id()), () -> this.due());
+        nextCheckpointTimer = timer(nanos, Turn.TIMER.of(partition.id()), () -> this.due());
     }
 
     private void capture() {
         long now = Kronos.currentTime();
-        var base = timeline.newest();
-        boolean full = base.isEmpty() || timeline.sinceFull() >= settings.fullEvery();
+        var base = history.newest();
+        boolean full = base.isEmpty() || history.countSinceFull() >= settings.fullEvery();
         long bytes =
                 full
                         ? settings.state().count()
-                        : settings.changed(work(now) - base.orElseThrow().work());
-        var point = new Point(++captured, now, work(now), bytes, full, false, now);
+                        : settings.changedBytes(workNanosAt(now) - base.orElseThrow().workNanos());
+        var point = new Point(++checkpointCount, now, workNanosAt(now), bytes, full, false, now);
         var begun = new Writing(point, new NodeDisk.Transfer(true));
-        writing = Optional.of(begun);
+        pendingWrite = Optional.of(begun);
         Kronos.observe(new CheckpointBegun(partition.id(), point.number(), bytes));
         partition.standStill(settings.blocking());
         host().storage()
-                .take(
+                .enqueue(
                         begun.transfer(),
-                        settings.duration().toNanos() + settings.transfer(bytes),
+                        settings.duration().toNanos() + settings.transferNanos(bytes),
                         Turn.TIMER.of(partition.id()),
                         () -> this.written(begun));
         if (!settings.timeoutWaits()) {
@@ -131,60 +131,60 @@ public class Checkpointer extends Actor {
 
     /// Aborts a checkpoint at its timeout, unless it has completed.
     public void timeOver(Writing late) {
-        if (!writing.equals(Optional.of(late))) {
+        if (!pendingWrite.equals(Optional.of(late))) {
             return;
         }
         abort(CheckpointFailure.TIMED_OUT);
-        givenUp++;
-        if (settings.tolerated().filter(most -> givenUp > most).isPresent()) {
-            goBack();
+        consecutiveAborts++;
+        if (settings.tolerated().filter(most -> consecutiveAborts > most).isPresent()) {
+            rollBack();
         } else {
             goOn();
         }
     }
 
     /// Rolls the shard back to its last checkpoint.
-    private void goBack() {
-        givenUp = 0;
-        isIntact = false;
+    private void rollBack() {
+        consecutiveAborts = 0;
+        isStateIntact = false;
         crashedAt = Kronos.currentTime();
         partition.standStill(true);
-        var chain = timeline.restorable(crashedAt, crashedAt);
-        read(chain.isEmpty() ? List.of(SCRATCH) : chain);
+        var chain = history.restoreChain(crashedAt, crashedAt);
+        readCheckpoints(chain.isEmpty() ? List.of(INITIAL_STATE) : chain);
     }
 
     /// Handles the end of a checkpoint's disk write. The checkpoint may already be aborted.
     public void written(Writing done) {
-        if (!writing.equals(Optional.of(done))) {
+        if (!pendingWrite.equals(Optional.of(done))) {
             return;
         }
         if (done.transfer().hasFailed()) {
             abort(CheckpointFailure.DISK_ERROR);
         } else {
             var point = done.point();
-            writing = Optional.empty();
-            givenUp = 0;
-            timeline.add(
+            pendingWrite = Optional.empty();
+            consecutiveAborts = 0;
+            history.add(
                     new Point(
                             point.number(),
-                            point.at(),
-                            point.work(),
+                            point.capturedAt(),
+                            point.workNanos(),
                             point.bytes(),
                             point.full(),
                             done.transfer().isCorrupt(),
                             Kronos.currentTime()
                                     + settings.unflushed().map(Duration::toNanos).orElse(0L)));
-            var took = Duration.ofNanos(Kronos.currentTime() - point.at());
+            var took = Duration.ofNanos(Kronos.currentTime() - point.capturedAt());
             Kronos.observe(new CheckpointWritten(partition.id(), point.number(), took));
         }
         goOn();
     }
 
     private void abort(CheckpointFailure cause) {
-        writing.ifPresent(last ->
+        pendingWrite.ifPresent(last ->
                 Kronos.observe(
                         new CheckpointAborted(partition.id(), last.point().number(), cause)));
-        writing = Optional.empty();
+        pendingWrite = Optional.empty();
     }
 
     /// Resumes work. In blocking mode, the next checkpoint is one full interval away.
@@ -200,16 +200,16 @@ public class Checkpointer extends Actor {
     public void nodeCrashed() {
         abort(CheckpointFailure.CRASHED);
         if (!host().keepsWrites()) {
-            timeline.crash(Kronos.currentTime());
+            history.onCrash(Kronos.currentTime());
         }
         partition.standStill(true);
-        question = Optional.empty();
+        pendingRestoreRequest = Optional.empty();
         isReading = false;
-        if (settings.blocking() && next != null) {
-            next.cancel();
+        if (settings.blocking() && nextCheckpointTimer != null) {
+            nextCheckpointTimer.cancel();
         }
-        if (isIntact) {
-            isIntact = false;
+        if (isStateIntact) {
+            isStateIntact = false;
             crashedAt = Kronos.currentTime();
         }
     }
@@ -217,14 +217,14 @@ public class Checkpointer extends Actor {
     @Override
     @NonEvent
     public void nodeWiped() {
-        timeline.clear();
+        history.clear();
     }
 
     @Override
     @NonEvent
     public void nodeRestarted() {
         isStarting = true;
-        read();
+        readCheckpoints();
     }
 
     @Override
@@ -233,50 +233,50 @@ public class Checkpointer extends Actor {
         return isStarting && isReading;
     }
 
-    private void read() {
+    private void readCheckpoints() {
         long target =
                 settings.target()
                         .map(Duration::toNanos)
                         .map(wanted -> Math.min(wanted, crashedAt))
                         .orElse(crashedAt);
-        var chain = timeline.restorable(target, Kronos.currentTime());
+        var chain = history.restoreChain(target, Kronos.currentTime());
         if (chain.isEmpty()) {
-            fail(RestoreFailure.NO_CHECKPOINT);
+            failRestore(RestoreFailure.NO_CHECKPOINT);
         } else {
-            read(chain);
+            readCheckpoints(chain);
         }
     }
 
-    private void read(List<Point> chain) {
+    private void readCheckpoints(List<Point> chain) {
         isReading = true;
         var transfer = new NodeDisk.Transfer(false);
         long nanos =
                 settings.restart().toNanos() + chain.stream().mapToLong(this::timeToRead).sum();
         host().storage()
-                .take(
+                .enqueue(
                         transfer,
                         nanos,
                         Turn.DELIVERY.of(partition.id()),
-                        whileUp(() -> read(chain, transfer)));
+                        whileUp(() -> readCheckpoints(chain, transfer)));
     }
 
     private long timeToRead(Point point) {
-        return settings.transfer(point.bytes());
+        return settings.transferNanos(point.bytes());
     }
 
     /// Completes a restore once the disk has read the chain of checkpoints.
-    private void read(List<Point> chain, NodeDisk.Transfer transfer) {
+    private void readCheckpoints(List<Point> chain, NodeDisk.Transfer transfer) {
         isReading = false;
         if (transfer.hasFailed()) {
-            fail(RestoreFailure.DISK_ERROR);
+            failRestore(RestoreFailure.DISK_ERROR);
             return;
         }
         var point = chain.getLast();
-        timeline.backTo(point);
-        isIntact = true;
+        history.rollBackTo(point);
+        isStateIntact = true;
         isStarting = false;
-        var lost = Duration.ofNanos(work(crashedAt) - point.work());
-        worked = point.work();
+        var lost = Duration.ofNanos(workNanosAt(crashedAt) - point.workNanos());
+        workedNanos = point.workNanos();
         workingSince = Kronos.currentTime();
         Kronos.observe(
                 new StateRestored(
@@ -285,20 +285,20 @@ public class Checkpointer extends Actor {
                         lost,
                         Duration.ofNanos(Kronos.currentTime() - crashedAt),
                         chain.stream().mapToLong(Point::bytes).sum()));
-        answer(true);
+        respondToRestore(true);
         goOn();
     }
 
-    private void fail(RestoreFailure cause) {
+    private void failRestore(RestoreFailure cause) {
         Kronos.observe(new StateNotRestored(partition.id(), cause));
-        answer(false);
+        respondToRestore(false);
     }
 
-    private void answer(boolean succeeded) {
-        question.ifPresent(asked ->
+    private void respondToRestore(boolean succeeded) {
+        pendingRestoreRequest.ifPresent(asked ->
                 partition.tell(
                         new CheckpointMessage.Restored(partition.id(), asked.number(), succeeded)));
-        question = Optional.empty();
+        pendingRestoreRequest = Optional.empty();
     }
 
     @Override
@@ -306,11 +306,11 @@ public class Checkpointer extends Actor {
         if (!(message instanceof CheckpointMessage.Restore restore)) {
             throw new IllegalArgumentException(this + " does not expect " + message);
         }
-        question = Optional.of(restore);
-        if (isIntact) {
-            answer(true);
+        pendingRestoreRequest = Optional.of(restore);
+        if (isStateIntact) {
+            respondToRestore(true);
         } else if (!isReading) {
-            read();
+            readCheckpoints();
         }
     }
 }

@@ -22,12 +22,12 @@ public record Bucket(
         Optional<PartitionId> from) {
 
     /// The owner, the replicas, and the former owner during a handover.
-    public Stream<PartitionId> parties() {
+    public Stream<PartitionId> involvedShards() {
         return Stream.of(Stream.of(owner), replicas.stream(), from.stream()).flatMap(all -> all);
     }
 
     /// Returns this placement with the handover completed.
-    public Bucket handedOver() {
+    public Bucket withHandoverCompleted() {
         return new Bucket(id, entities, epoch, owner, replicas, Optional.empty());
     }
 }

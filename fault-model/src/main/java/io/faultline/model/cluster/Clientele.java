@@ -13,7 +13,7 @@ import io.faultline.model.Turn;
 @Entity
 public abstract class Clientele {
 
-    private static final long LOOK_AGAIN = 1_000_000_000;
+    private static final long LOOKUP_RETRY_NANOS = 1_000_000_000;
 
     private final Partition partition;
     private final Node place;
@@ -26,7 +26,7 @@ public abstract class Clientele {
     }
 
     /// Sets the request rate to that of this many entities.
-    protected abstract void askFor(int entities);
+    protected abstract void setRateForEntities(int entities);
 
     /// Issues one extra operation now, in addition to the regular load.
     public abstract void want(Work work);
@@ -44,7 +44,7 @@ public abstract class Clientele {
     public final void follow(int entities, long version) {
         if (version >= this.version) {
             this.version = version;
-            askFor(entities);
+            setRateForEntities(entities);
         }
     }
 
@@ -56,7 +56,7 @@ public abstract class Clientele {
             follow(entities, version);
         } else if (version >= this.version) {
             Kronos.after(
-                    LOOK_AGAIN,
+                    LOOKUP_RETRY_NANOS,
                     Turn.TIMER.of(partition.id()),
                     () -> this.lookUp(entities, version, from));
         }

@@ -25,22 +25,23 @@ public final class Journal implements Resident {
     private final Node host;
     private final Flush settings;
 
-    private List<Entry> waiting = new ArrayList<>();
-    private List<Entry> leaving = List.of();
-    private Optional<Timer> next = Optional.empty();
+    private List<Entry> pendingEntries = new ArrayList<>();
+    private List<Entry> flushingEntries = List.of();
+    private Optional<Timer> nextFlushTimer = Optional.empty();
 
     // Tracks acknowledged writes that will be missing after a crash.
     private boolean isDamaged;
-    private int unreadable;
-    private int forgotten;
-    private boolean refuses;
+    private int unreadableWrites;
+    private int lostWrites;
+    private boolean refusesRecovery;
 
     /// A pending write.
     ///
-    /// @param kept called when the entry becomes durable
-    /// @param stored must post exactly one event, in which the writer continues
-    /// @param failed called when the flush fails
-    private record Entry(int priority, Runnable kept, Runnable stored, Runnable failed) {}
+    /// @param onDurable called when the entry becomes durable
+    /// @param continuation must post exactly one event, in which the writer continues
+    /// @param onError called when the flush fails
+    private record Entry(
+            int priority, Runnable onDurable, Runnable continuation, Runnable onError) {}
 
     /// @param name the writer's name, which also names the random stream
     public Journal(String name, Node host, Flush settings) {
@@ -57,19 +58,19 @@ public final class Journal implements Resident {
     /// @param failed called instead if the disk reports an error
     @NonEvent
     public void write(int priority, Runnable kept, Runnable stored, Runnable failed) {
-        waiting.add(new Entry(priority, kept, stored, failed));
+        pendingEntries.add(new Entry(priority, kept, stored, failed));
         if (settings.every().isPresent()) {
             Kronos.after(0, priority, stored);
-            awaitFlush();
-        } else if (leaving.isEmpty()) {
+            scheduleFlush();
+        } else if (flushingEntries.isEmpty()) {
             flush();
         }
     }
 
-    private void awaitFlush() {
-        if (next.filter(Timer::isPending).isEmpty()) {
+    private void scheduleFlush() {
+        if (nextFlushTimer.filter(Timer::isPending).isEmpty()) {
             long period = settings.every().orElseThrow().toNanos();
-            next =
+            nextFlushTimer =
                     Optional.of(
                             Kronos.timer(
                                     period - Kronos.currentTime() % period,
@@ -80,23 +81,23 @@ public final class Journal implements Resident {
 
     /// Starts a periodic background flush.
     public void due() {
-        if (leaving.isEmpty()) {
+        if (flushingEntries.isEmpty()) {
             flush();
         } else {
-            awaitFlush();
+            scheduleFlush();
         }
     }
 
     private void flush() {
-        var batch = waiting;
-        leaving = batch;
-        waiting = new ArrayList<>();
+        var batch = pendingEntries;
+        flushingEntries = batch;
+        pendingEntries = new ArrayList<>();
         if (settings.blocking()) {
             host.block();
         }
         var transfer = new NodeDisk.Transfer(true);
         host.storage()
-                .take(
+                .enqueue(
                         transfer,
                         settings.takes().sampleNanos(Kronos.random(name)),
                         batch.getFirst().priority(),
@@ -105,32 +106,32 @@ public final class Journal implements Resident {
 
     /// Handles the completion of a flush.
     public void flushed(List<Entry> batch, NodeDisk.Transfer transfer) {
-        if (leaving != batch) {
+        if (flushingEntries != batch) {
             return;
         }
-        leaving = List.of();
+        flushingEntries = List.of();
         if (settings.blocking()) {
             host.unblock();
         }
         isDamaged |= transfer.isCorrupt();
         if (transfer.hasFailed()) {
-            forgotten += settings.every().isPresent() ? batch.size() : 0;
+            lostWrites += settings.every().isPresent() ? batch.size() : 0;
         } else if (isDamaged) {
-            unreadable += batch.size();
+            unreadableWrites += batch.size();
         } else {
-            batch.forEach(entry -> entry.kept().run());
+            batch.forEach(entry -> entry.onDurable().run());
         }
         if (settings.every().isPresent()) {
             return;
         }
         for (var entry : batch) {
             if (transfer.hasFailed()) {
-                entry.failed().run();
+                entry.onError().run();
             } else {
-                Kronos.after(0, entry.priority(), entry.stored());
+                Kronos.after(0, entry.priority(), entry.continuation());
             }
         }
-        if (!waiting.isEmpty()) {
+        if (!pendingEntries.isEmpty()) {
             flush();
         } else if (host.isLeaving()) {
             host.stopOnceDone(host.incarnation());
@@ -140,7 +141,7 @@ public final class Journal implements Resident {
     /// Whether the journal is readable. If not, its writer stops participating.
     @NonEvent
     public boolean isReadable() {
-        return !refuses;
+        return !refusesRecovery;
     }
 
     @Override
@@ -153,15 +154,15 @@ public final class Journal implements Resident {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        next.ifPresent(Timer::cancel);
+        nextFlushTimer.ifPresent(Timer::cancel);
         if (host.keepsWrites() && !isDamaged) {
-            leaving.forEach(entry -> entry.kept().run());
-            waiting.forEach(entry -> entry.kept().run());
+            flushingEntries.forEach(entry -> entry.onDurable().run());
+            pendingEntries.forEach(entry -> entry.onDurable().run());
         } else if (settings.every().isPresent()) {
-            forgotten += leaving.size() + waiting.size();
+            lostWrites += flushingEntries.size() + pendingEntries.size();
         }
-        leaving = List.of();
-        waiting = new ArrayList<>();
+        flushingEntries = List.of();
+        pendingEntries = new ArrayList<>();
     }
 
     /// Recovers the journal, and reports corruption and lost acknowledged writes.
@@ -169,36 +170,36 @@ public final class Journal implements Resident {
     @NonEvent
     public void nodeRestarted() {
         if (isDamaged && settings.onDamage() == OnDamage.REFUSE) {
-            if (!refuses) {
+            if (!refusesRecovery) {
                 Kronos.observe(new JournalRefused(host.id(), name));
             }
-            refuses = true;
+            refusesRecovery = true;
             return;
         }
-        int lost = forgotten + unreadable;
+        int lost = lostWrites + unreadableWrites;
         if (lost > 0) {
             Kronos.observe(new AnswersForgotten(host.id(), name, lost));
         }
-        startAnew();
+        resetDamage();
     }
 
-    private void startAnew() {
+    private void resetDamage() {
         isDamaged = false;
-        refuses = false;
-        unreadable = 0;
-        forgotten = 0;
+        refusesRecovery = false;
+        unreadableWrites = 0;
+        lostWrites = 0;
     }
 
     @Override
     @NonEvent
     public void nodeWiped() {
-        startAnew();
+        resetDamage();
     }
 
     @Override
     @NonEvent
     public boolean isAtRest() {
-        return leaving.isEmpty() || settings.every().isPresent();
+        return flushingEntries.isEmpty() || settings.every().isPresent();
     }
 
     @Override

@@ -36,26 +36,26 @@ public final class Keeper extends Actor {
 
     private final Partition partition;
     private final PartitionId id;
-    private final Optional<Duration> lag;
-    private final List<Keeper> all;
+    private final Optional<Duration> replicationLag;
+    private final List<Keeper> allStores;
     private final BucketCopyCounter copies;
 
     // Durable state: each bucket's last known placement, the time up to which its writes are
     // complete here, and the order with which each bucket that was copied here arrived.
     private final SortedMap<Integer, Bucket> stored = new TreeMap<>();
-    private final Map<Integer, Long> complete = new HashMap<>(); // never iterated
-    private final Map<Integer, Long> orders = new HashMap<>(); // never iterated
-    private final Map<PartitionId, Long> heard = new HashMap<>(); // never iterated
+    private final Map<Integer, Long> completeUntilByBucket = new HashMap<>(); // never iterated
+    private final Map<Integer, Long> copyOrderByBucket = new HashMap<>(); // never iterated
+    private final Map<PartitionId, Long> replicatedUntilByOwner = new HashMap<>(); // never iterated
     private long version;
 
     // Volatile state: the buckets being served, and which shards handed them over.
-    private final SortedSet<Integer> served = new TreeSet<>();
-    private final Map<Integer, PartitionId> givers = new HashMap<>(); // never iterated
-    private final Map<Integer, Arrival> arriving = new HashMap<>(); // never iterated
+    private final SortedSet<Integer> servedBucketIds = new TreeSet<>();
+    private final Map<Integer, PartitionId> formerOwners = new HashMap<>(); // never iterated
+    private final Map<Integer, Arrival> incomingCopies = new HashMap<>(); // never iterated
     private SortedSet<PartitionId> followers = new TreeSet<>();
 
     // The version of the load updates sent to the shard and its clients; survives crashes.
-    private long told;
+    private long loadUpdateVersion;
 
     /// The batches received so far of an incoming bucket copy.
     private static final class Arrival {
@@ -71,20 +71,20 @@ public final class Keeper extends Actor {
     private Keeper(
             Partition partition,
             List<Bucket> buckets,
-            Optional<Duration> lag,
-            List<Keeper> all,
+            Optional<Duration> replicationLag,
+            List<Keeper> allStores,
             BucketCopyCounter copies) {
         super(partition.id() + ".keeper", partition.host());
         this.partition = partition;
         this.id = partition.id();
-        this.lag = lag;
-        this.all = all;
+        this.replicationLag = replicationLag;
+        this.allStores = allStores;
         this.copies = copies;
         for (var bucket : buckets) {
             stored.put(bucket.id(), bucket);
             copies.add(bucket.id());
             if (bucket.owner().equals(id)) {
-                served.add(bucket.id());
+                servedBucketIds.add(bucket.id());
             }
         }
         followers = followers();
@@ -114,7 +114,7 @@ public final class Keeper extends Actor {
                         new BucketPlaced(bucket.id(), id, bucket.replicas(), bucket.entities()));
             }
         }
-        awaitWrites();
+        scheduleReplication();
     }
 
     // Message handling.
@@ -125,113 +125,117 @@ public final class Keeper extends Actor {
             case Message.AssignBuckets decided -> {
                 if (decided.version() > version) {
                     version = decided.version();
-                    decided(decided.buckets());
+                    applyPlacement(decided.buckets());
                 }
             }
             case Message.StepDown(_, var number) -> {
                 if (number > version) {
                     version = number;
                     stored.values().forEach(this::release);
-                    changed();
+                    onBucketsChanged();
                 }
             }
             case Message.HandOver(_, var bucket) -> {
-                if (isNews(bucket) && !isServedSince(bucket)) {
+                if (isUpToDatePlacement(bucket) && !isServedSince(bucket)) {
                     release(stored.get(bucket.id()));
-                    stored.put(bucket.id(), bucket.handedOver());
-                    bucket.from().ifPresent(from -> givers.put(bucket.id(), from));
-                    take(bucket, Duration.ZERO);
-                    changed();
+                    stored.put(bucket.id(), bucket.withHandoverCompleted());
+                    bucket.from().ifPresent(from -> formerOwners.put(bucket.id(), from));
+                    startServing(bucket, Duration.ZERO);
+                    onBucketsChanged();
                 }
             }
-            case Message.Writes(_, var owner, var until) -> heard.merge(owner, until, Math::max);
-            case Message.AskForBuckets _ -> answer();
+            case Message.Writes(_, var owner, var until) ->
+                    replicatedUntilByOwner.merge(owner, until, Math::max);
+            case Message.AskForBuckets _ -> reportStoredBuckets();
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
     }
 
-    private boolean isNews(Bucket bucket) {
+    private boolean isUpToDatePlacement(Bucket bucket) {
         var known = stored.get(bucket.id());
         return known != null && known.epoch() <= bucket.epoch();
     }
 
-    private void decided(List<Bucket> buckets) {
+    private void applyPlacement(List<Bucket> buckets) {
         var listed = new HashSet<Integer>(); // never iterated
         buckets.forEach(bucket -> listed.add(bucket.id()));
         for (var bucket : List.copyOf(stored.values())) {
-            boolean isNewer = orders.getOrDefault(bucket.id(), 0L) > version;
+            boolean isNewer = copyOrderByBucket.getOrDefault(bucket.id(), 0L) > version;
             if (!listed.contains(bucket.id()) && !isNewer) {
                 release(bucket);
-                forget(bucket.id());
+                dropBucket(bucket.id());
             }
         }
-        buckets.stream().filter(this::isNews).forEach(this::decided);
-        changed();
+        buckets.stream().filter(this::isUpToDatePlacement).forEach(this::applyPlacement);
+        onBucketsChanged();
     }
 
     /// Whether the shard serves a bucket, with no handover pending from another shard that has
     /// served it in the meantime.
     private boolean isServedSince(Bucket bucket) {
-        var giver = Optional.ofNullable(givers.get(bucket.id()));
-        return served.contains(bucket.id())
+        var giver = Optional.ofNullable(formerOwners.get(bucket.id()));
+        return servedBucketIds.contains(bucket.id())
                 && (bucket.from().isEmpty() || bucket.from().equals(giver));
     }
 
-    private void decided(Bucket bucket) {
+    private void applyPlacement(Bucket bucket) {
         var before = stored.get(bucket.id());
         boolean isServed = isServedSince(bucket);
-        long until = until(before);
+        long until = completeUntil(before);
         if (!bucket.owner().equals(before.owner())) {
-            complete.put(bucket.id(), until);
+            completeUntilByBucket.put(bucket.id(), until);
         }
         if (!isServed || !bucket.owner().equals(id)) {
             release(before);
         }
-        stored.put(bucket.id(), isServed ? bucket.handedOver() : bucket);
+        stored.put(bucket.id(), isServed ? bucket.withHandoverCompleted() : bucket);
         if (bucket.owner().equals(id) && !isServed && bucket.from().isEmpty()) {
-            take(bucket, Duration.ofNanos(Kronos.currentTime() - until));
+            startServing(bucket, Duration.ofNanos(Kronos.currentTime() - until));
         } else if (bucket.from().filter(id::equals).isPresent()) {
-            send(all.get(bucket.owner().rank()), new Message.HandOver(bucket.owner(), bucket));
+            send(
+                    allStores.get(bucket.owner().rank()),
+                    new Message.HandOver(bucket.owner(), bucket));
         }
     }
 
-    private void take(Bucket bucket, Duration behind) {
-        served.add(bucket.id());
+    private void startServing(Bucket bucket, Duration behind) {
+        servedBucketIds.add(bucket.id());
         Kronos.observe(new BucketTaken(bucket.id(), id, bucket.epoch(), behind));
     }
 
     private void release(Bucket bucket) {
-        givers.remove(bucket.id());
-        if (served.remove(bucket.id())) {
+        formerOwners.remove(bucket.id());
+        if (servedBucketIds.remove(bucket.id())) {
             Kronos.observe(new BucketReleased(bucket.id(), id, bucket.epoch()));
         }
     }
 
-    private void forget(int bucket) {
+    private void dropBucket(int bucket) {
         stored.remove(bucket);
-        complete.remove(bucket);
-        orders.remove(bucket);
+        completeUntilByBucket.remove(bucket);
+        copyOrderByBucket.remove(bucket);
         copies.remove(bucket);
     }
 
     /// Returns the time up to which this shard has all writes to a bucket.
-    private long until(Bucket before) {
+    private long completeUntil(Bucket before) {
         boolean isReplica = before.replicas().contains(id);
         boolean isOwner = before.owner().equals(id) && before.from().isEmpty();
-        if (isOwner || isReplica && lag.isEmpty()) {
+        if (isOwner || isReplica && replicationLag.isEmpty()) {
             return Kronos.currentTime();
         }
         return Math.max(
-                complete.getOrDefault(before.id(), 0L),
-                isReplica ? heard.getOrDefault(before.owner(), 0L) : 0);
+                completeUntilByBucket.getOrDefault(before.id(), 0L),
+                isReplica ? replicatedUntilByOwner.getOrDefault(before.owner(), 0L) : 0);
     }
 
     /// Updates the shard's load from the served buckets, and reports the stored ones.
-    private void changed() {
+    private void onBucketsChanged() {
         followers = followers();
-        int entities = served.stream().mapToInt(bucket -> stored.get(bucket).entities()).sum();
-        send(partition, new Message.Assign(id, entities, ++told));
-        answer();
+        int entities =
+                servedBucketIds.stream().mapToInt(bucket -> stored.get(bucket).entities()).sum();
+        send(partition, new Message.Assign(id, entities, ++loadUpdateVersion));
+        reportStoredBuckets();
     }
 
     /// Publishes a controller's assignment for this shard. Clients look it up there, in case the
@@ -241,21 +245,23 @@ public final class Keeper extends Actor {
     @NonEvent
     public void listed(Message decision, Node from) {
         if (decision instanceof Message.AssignBuckets(_, var buckets, _)) {
-            listed(buckets.stream().filter(this::isToServe).mapToInt(Bucket::entities).sum(), from);
+            listed(
+                    buckets.stream().filter(this::shouldServe).mapToInt(Bucket::entities).sum(),
+                    from);
         } else if (decision instanceof Message.StepDown) {
             listed(0, from);
         }
     }
 
-    private boolean isToServe(Bucket bucket) {
+    private boolean shouldServe(Bucket bucket) {
         return bucket.from().orElse(bucket.owner()).equals(id);
     }
 
     private void listed(int entities, Node from) {
-        partition.listed(new Message.Assign(id, entities, ++told), from);
+        partition.listed(new Message.Assign(id, entities, ++loadUpdateVersion), from);
     }
 
-    private void answer() {
+    private void reportStoredBuckets() {
         partition.tell(new Message.StoredBuckets(id, List.copyOf(stored.values()), version));
     }
 
@@ -271,7 +277,7 @@ public final class Keeper extends Actor {
     public void store(Message.Transfer batch, Message.Copy copy) {
         var bucket = copy.bucket();
         var arrival =
-                arriving.compute(
+                incomingCopies.compute(
                         bucket.id(),
                         (_, known) ->
                                 known == null || known.order < batch.order()
@@ -282,8 +288,8 @@ public final class Keeper extends Actor {
         }
         arrival.entities += batch.entities();
         if (arrival.entities == bucket.entities()) {
-            complete.put(bucket.id(), copy.at());
-            orders.put(bucket.id(), batch.order());
+            completeUntilByBucket.put(bucket.id(), copy.at());
+            copyOrderByBucket.put(bucket.id(), batch.order());
             if (stored.putIfAbsent(bucket.id(), bucket) == null) {
                 copies.add(bucket.id());
                 Kronos.observe(new BucketCopied(bucket.id(), id));
@@ -295,12 +301,12 @@ public final class Keeper extends Actor {
 
     private SortedSet<PartitionId> followers() {
         var replicas = new TreeSet<PartitionId>();
-        served.forEach(bucket -> replicas.addAll(stored.get(bucket).replicas()));
+        servedBucketIds.forEach(bucket -> replicas.addAll(stored.get(bucket).replicas()));
         return replicas;
     }
 
-    private void awaitWrites() {
-        lag.ifPresent(
+    private void scheduleReplication() {
+        replicationLag.ifPresent(
                 period -> whileUp(period.toNanos(), Turn.DELIVERY.of(id), () -> this.sendWrites()));
     }
 
@@ -308,9 +314,9 @@ public final class Keeper extends Actor {
     public void sendWrites() {
         long now = Kronos.currentTime();
         for (var follower : followers) {
-            send(all.get(follower.rank()), new Message.Writes(follower, id, now));
+            send(allStores.get(follower.rank()), new Message.Writes(follower, id, now));
         }
-        awaitWrites();
+        scheduleReplication();
     }
 
     // Node lifecycle.
@@ -318,23 +324,23 @@ public final class Keeper extends Actor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        served.clear();
-        givers.clear();
+        servedBucketIds.clear();
+        formerOwners.clear();
         followers.clear();
-        arriving.clear();
+        incomingCopies.clear();
     }
 
     @Override
     @NonEvent
     public void nodeRestarted() {
-        awaitWrites();
+        scheduleReplication();
     }
 
     @Override
     @NonEvent
     public void nodeWiped() {
-        List.copyOf(stored.keySet()).forEach(this::forget);
-        heard.clear();
+        List.copyOf(stored.keySet()).forEach(this::dropBucket);
+        replicatedUntilByOwner.clear();
         version = 0;
     }
 }

@@ -20,7 +20,7 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
     }
 
     /// Whether every node reaches every other one.
-    public boolean isWhole() {
+    public boolean isFullyConnected() {
         return closed.isEmpty();
     }
 
@@ -33,7 +33,7 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
                                         && sides.get(way.to).contains(one));
     }
 
-    private boolean isLike(NetworkPartitionState other) {
+    private boolean hasSameConnectivity(NetworkPartitionState other) {
         return sides.equals(other.sides) && closed.equals(other.closed);
     }
 
@@ -43,7 +43,7 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
         if (!before.isEmpty() && before.getLast().since.equals(since)) {
             before.removeLast();
         }
-        if (before.isEmpty() ? !isWhole() : !isLike(before.getLast())) {
+        if (before.isEmpty() ? !isFullyConnected() : !hasSameConnectivity(before.getLast())) {
             before.add(this);
         }
     }

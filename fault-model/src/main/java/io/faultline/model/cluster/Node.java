@@ -244,7 +244,7 @@ public class Node implements Host {
         hasYetToStart = false;
         processor.forget();
         uplink.forget();
-        storage.forget();
+        storage.dropPendingTransfers();
         clock.nodeCrashed();
         Kronos.observe(how);
         watcher.accept(this);

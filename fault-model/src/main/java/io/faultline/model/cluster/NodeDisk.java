@@ -17,7 +17,7 @@ public final class NodeDisk {
     private final List<Transfer> transfers = new ArrayList<>();
     private final List<Slowdown> slowdowns = new ArrayList<>();
     private final Map<Defect, List<Runnable>> defects = new EnumMap<>(Defect.class);
-    private final List<Runnable> errorWatchers = new ArrayList<>(0);
+    private final List<Runnable> errorListeners = new ArrayList<>(0);
 
     NodeDisk(Simulation simulation) {
         this.server = new Server(simulation);
@@ -35,14 +35,14 @@ public final class NodeDisk {
 
     /// One read or write, and its outcome.
     public static final class Transfer {
-        private final boolean writes;
+        private final boolean isWrite;
         private Timer timer;
         private boolean failed;
         private boolean corrupt;
 
-        /// @param writes true for a write, false for a read
-        public Transfer(boolean writes) {
-            this.writes = writes;
+        /// @param isWrite true for a write, false for a read
+        public Transfer(boolean isWrite) {
+            this.isWrite = isWrite;
         }
 
         /// Whether the transfer ended with an error.
@@ -56,8 +56,8 @@ public final class NodeDisk {
         }
 
         /// Applies a defect, and returns whether it affects this transfer.
-        private boolean suffers(Defect defect) {
-            if (defect == Defect.FULL && !writes) {
+        private boolean applyDefect(Defect defect) {
+            if (defect == Defect.FULL && !isWrite) {
                 return false;
             }
             if (defect == Defect.CORRUPTION) {
@@ -69,23 +69,23 @@ public final class NodeDisk {
         }
     }
 
-    /// @param felt called when the slowdown delays a transfer
-    private record Slowdown(double factor, Runnable felt) {}
+    /// @param onDelay called when the slowdown delays a transfer
+    private record Slowdown(double factor, Runnable onDelay) {}
 
     /// Enqueues a read or write.
     ///
     /// @param transfer receives the outcome
     /// @param nanos the service time, without the wait in the queue
     /// @param call must post exactly one event, which runs on completion
-    public void take(Transfer transfer, long nanos, int priority, Runnable call) {
+    public void enqueue(Transfer transfer, long nanos, int priority, Runnable call) {
         transfers.removeIf(each -> !each.timer.isPending());
         transfer.timer = server.enqueue(nanos, priority, call);
         transfers.add(transfer);
         if (nanos > 0) {
-            slowdowns.forEach(slowdown -> slowdown.felt.run());
+            slowdowns.forEach(slowdown -> slowdown.onDelay.run());
         }
         defects.forEach((defect, felt) -> {
-            if (!felt.isEmpty() && transfer.suffers(defect)) {
+            if (!felt.isEmpty() && transfer.applyDefect(defect)) {
                 felt.forEach(Runnable::run);
             }
         });
@@ -95,20 +95,20 @@ public final class NodeDisk {
     ///
     /// @param felt called whenever a transfer is delayed
     /// @return an action that removes the slowdown
-    public Runnable slow(double factor, Runnable felt) {
+    public Runnable slowDown(double factor, Runnable felt) {
         var slowdown = new Slowdown(factor, felt);
         slowdowns.add(slowdown);
         if (server.hasQueue()) {
             felt.run();
         }
-        server.slow(slowness());
+        server.slow(slowdownFactor());
         return () -> {
             slowdowns.remove(slowdown);
-            server.slow(slowness());
+            server.slow(slowdownFactor());
         };
     }
 
-    private double slowness() {
+    private double slowdownFactor() {
         return slowdowns.stream().mapToDouble(Slowdown::factor).reduce(1, (a, b) -> a * b);
     }
 
@@ -116,13 +116,13 @@ public final class NodeDisk {
     ///
     /// @param felt called whenever the defect affects a transfer
     /// @return an action that removes the defect; earlier damage remains
-    public Runnable damage(Defect defect, Runnable felt) {
+    public Runnable injectDefect(Defect defect, Runnable felt) {
         if (defect == Defect.ERROR) {
-            errorWatchers.forEach(Runnable::run);
+            errorListeners.forEach(Runnable::run);
         }
         defects.computeIfAbsent(defect, _ -> new ArrayList<>()).add(felt);
         for (var transfer : transfers) {
-            if (transfer.timer.isPending() && transfer.suffers(defect)) {
+            if (transfer.timer.isPending() && transfer.applyDefect(defect)) {
                 felt.run();
             }
         }
@@ -130,12 +130,12 @@ public final class NodeDisk {
     }
 
     /// Calls a watcher just before each [Defect#ERROR] begins.
-    public void beforeErrors(Runnable watcher) {
-        errorWatchers.add(watcher);
+    public void addErrorListener(Runnable watcher) {
+        errorListeners.add(watcher);
     }
 
     /// Whether the disk has free space.
-    public boolean hasRoom() {
+    public boolean hasFreeSpace() {
         var full = defects.getOrDefault(Defect.FULL, List.of());
         full.forEach(Runnable::run);
         return full.isEmpty();
@@ -155,14 +155,14 @@ public final class NodeDisk {
     }
 
     /// Replaces the disk with a healthy one.
-    public void renew() {
+    public void replaceDisk() {
         slowdowns.clear();
         defects.values().forEach(List::clear);
         server.slow(1);
     }
 
     /// Drops all pending transfers, because the node has crashed.
-    void forget() {
+    void dropPendingTransfers() {
         server.forget();
         transfers.clear();
     }

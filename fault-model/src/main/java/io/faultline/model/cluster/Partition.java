@@ -350,7 +350,7 @@ public final class Partition extends Actor {
 
     /// What a detector asked is answered, or goes on its way.
     private void passOn(DetectorMessage errand) {
-        send(errand.next(this));
+        send(errand.nextHop(this));
         if (errand instanceof DetectorMessage.Question question) {
             postscript.accept(question.back().getFirst());
         }
@@ -466,14 +466,14 @@ public final class Partition extends Actor {
             Runnable failed) {
         if (standsStill
                 || host().isLeaving()
-                || host().refusal().concerns(work.writes())
+                || host().refusal().rejects(work.writes())
                 || journal.filter(written -> !written.isReadable()).isPresent()
                 || isForMissing()
                 || !operations.begin()) {
             Kronos.observe(new OperationRejected(id));
             return false;
         }
-        var refusal = workers.flatMap(ShardWorkerPool::refusal);
+        var refusal = workers.flatMap(ShardWorkerPool::shedCause);
         if (refusal.isPresent()) {
             operations.end();
             Kronos.observe(shed.apply(refusal.get()));
@@ -486,7 +486,8 @@ public final class Partition extends Actor {
                         : done;
         if (workers.isPresent()) {
             long now = Kronos.currentTime();
-            workers.get().take(new ShardWorkerPool.Job(now, work.nanos(), deadline, turn, worked));
+            workers.get()
+                    .submit(new ShardWorkerPool.Job(now, work.nanos(), deadline, turn, worked));
         } else if (discipline == Discipline.QUEUE) {
             host().enqueue(work.nanos(), turn, worked);
         } else {
@@ -522,7 +523,7 @@ public final class Partition extends Actor {
 
     private void operationOver() {
         end();
-        int dropped = workers.map(ShardWorkerPool::next).orElse(0);
+        int dropped = workers.map(ShardWorkerPool::releaseWorker).orElse(0);
         for (int i = 0; i < dropped; i++) {
             Kronos.observe(new RequestShed(id, ShedCause.EXPIRED));
             end();
@@ -669,7 +670,7 @@ public final class Partition extends Actor {
         }
         cancel(nextHeartbeat);
         cancel(nextArrival);
-        workers.ifPresent(ShardWorkerPool::forget);
+        workers.ifPresent(ShardWorkerPool::dropAllJobs);
         waitingAtBarrier = false;
         arrivals = 0;
         released = 0;

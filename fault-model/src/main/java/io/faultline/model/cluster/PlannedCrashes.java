@@ -20,7 +20,7 @@ public final class PlannedCrashes {
     }
 
     /// The time of a node's first crash after `now`, if that is at most `horizon` later.
-    public OptionalLong next(Node node, long now, long horizon) {
+    public OptionalLong nextCrashTime(Node node, long now, long horizon) {
         for (var crashes = byTime.higherEntry(now);
                 crashes != null && crashes.getKey() - now <= horizon;
                 crashes = byTime.higherEntry(crashes.getKey())) {

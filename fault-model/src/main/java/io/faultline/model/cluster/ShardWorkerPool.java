@@ -13,15 +13,16 @@ final class ShardWorkerPool {
 
     private final Workers settings;
     private final Node host;
-    private final Queue<Job> waiting = new ArrayDeque<>();
-    private int busy;
+    private final Queue<Job> queuedJobs = new ArrayDeque<>();
+    private int busyWorkers;
 
     /// A client operation.
     ///
-    /// @param nanos its service time
+    /// @param serviceNanos its service time
     /// @param deadline when its client times out
-    /// @param done must post exactly one event, which runs on completion
-    record Job(long arrived, long nanos, long deadline, int priority, Runnable done) {}
+    /// @param onCompleted must post exactly one event, which runs on completion
+    record Job(
+            long arrivedAt, long serviceNanos, long deadline, int priority, Runnable onCompleted) {}
 
     ShardWorkerPool(Workers settings, Node host) {
         this.settings = settings;
@@ -29,41 +30,42 @@ final class ShardWorkerPool {
     }
 
     /// Returns why an operation arriving now would be shed; empty if it would be admitted.
-    Optional<ShedCause> refusal() {
-        if (busy < settings.count()) {
+    Optional<ShedCause> shedCause() {
+        if (busyWorkers < settings.count()) {
             return Optional.empty();
         }
-        if (settings.queue().filter(most -> waiting.size() >= most).isPresent()) {
+        if (settings.queue().filter(most -> queuedJobs.size() >= most).isPresent()) {
             return Optional.of(ShedCause.QUEUE_FULL);
         }
         return settings.shedAfter()
-                .filter(_ -> !waiting.isEmpty())
-                .filter(most -> Kronos.currentTime() - waiting.element().arrived() > most.toNanos())
+                .filter(_ -> !queuedJobs.isEmpty())
+                .filter(most ->
+                        Kronos.currentTime() - queuedJobs.element().arrivedAt() > most.toNanos())
                 .map(_ -> ShedCause.OVERLOAD);
     }
 
     /// Starts or enqueues an admitted operation.
-    void take(Job job) {
-        if (busy < settings.count()) {
+    void submit(Job job) {
+        if (busyWorkers < settings.count()) {
             begin(job);
         } else {
-            waiting.add(job);
+            queuedJobs.add(job);
         }
     }
 
     private void begin(Job job) {
-        busy++;
-        host.work(job.nanos(), job.priority(), job.done());
+        busyWorkers++;
+        host.work(job.serviceNanos(), job.priority(), job.onCompleted());
     }
 
     /// Frees a worker, which starts the oldest waiting operation.
     ///
     /// @return the number of expired operations that were dropped first
-    int next() {
-        busy--;
+    int releaseWorker() {
+        busyWorkers--;
         int dropped = 0;
-        while (busy < settings.count() && !waiting.isEmpty()) {
-            var job = waiting.remove();
+        while (busyWorkers < settings.count() && !queuedJobs.isEmpty()) {
+            var job = queuedJobs.remove();
             if (settings.dropExpired() && job.deadline() <= Kronos.currentTime()) {
                 dropped++;
             } else {
@@ -74,8 +76,8 @@ final class ShardWorkerPool {
     }
 
     /// Drops all running and waiting operations.
-    void forget() {
-        waiting.clear();
-        busy = 0;
+    void dropAllJobs() {
+        queuedJobs.clear();
+        busyWorkers = 0;
     }
 }

@@ -16,7 +16,7 @@ public class Supervisor implements Hosted {
 
     private final Node host;
     private final Endpoint coordinator;
-    private final boolean mayStart;
+    private final boolean mayRestart;
     private final Place place;
 
     /// The supervisor's network endpoint: co-located with its node, but can outlive a crash.
@@ -33,7 +33,7 @@ public class Supervisor implements Hosted {
 
         @Override
         public boolean isUp() {
-            return host.isUp() || mayStart && host.isStartable() && !host.isToBePaused();
+            return host.isUp() || mayRestart && host.isStartable() && !host.isToBePaused();
         }
 
         @Override
@@ -43,11 +43,12 @@ public class Supervisor implements Hosted {
     }
 
     /// @param coordinator the receiver of its responses
-    /// @param mayStart whether it restarts the node; if not, it responds only while the node is up
-    public Supervisor(Node host, Endpoint coordinator, boolean mayStart) {
+    /// @param mayRestart whether it restarts the node; if not, it responds only while the node is
+    ///   up
+    public Supervisor(Node host, Endpoint coordinator, boolean mayRestart) {
         this.host = host;
         this.coordinator = coordinator;
-        this.mayStart = mayStart;
+        this.mayRestart = mayRestart;
         this.place = new Place();
     }
 
@@ -60,7 +61,7 @@ public class Supervisor implements Hosted {
     /// Restarts the node if it is down and restarting is allowed.
     @NonEvent
     public void start() {
-        if (mayStart) {
+        if (mayRestart) {
             host.restart();
         }
     }

@@ -114,7 +114,7 @@ public class AccusationCollector extends Actor implements StatusListener {
     ///
     /// @param cast when that was, by the clock of the watcher
     private void count(Message.Testimony said, long cast) {
-        long left = votes.orElseThrow().left(cast, host().clock().read());
+        long left = votes.orElseThrow().remainingValidityNanos(cast, host().clock().read());
         if (said.finding() == Finding.ALIVE) {
             if (votes.orElseThrow().withdrawn()) {
                 hear(said);

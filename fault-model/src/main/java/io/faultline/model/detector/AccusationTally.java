@@ -15,52 +15,53 @@ import java.util.Map;
 /// other monitors have reported. It uses no clock or network.
 final class AccusationTally {
 
-    private final int needed;
-    private final int[] watched;
-    private final Finding[] own;
+    private final int requiredAccusations;
+    private final int[] watchedShards;
+    private final Finding[] ownFindings;
     private final boolean[] isSettled; // set by a quorum, cleared by a new finding
-    private final List<Map<PartitionId, Long>> others = new ArrayList<>(); // order is irrelevant
+    private final List<Map<PartitionId, Long>> peerAccusations =
+            new ArrayList<>(); // order is irrelevant
 
-    /// @param needed how many other monitors must also accuse a shard
-    /// @param watched the ranks of the watched shards
-    AccusationTally(int needed, int[] watched) {
-        this.needed = needed;
-        this.watched = watched;
-        this.own = new Finding[watched.length];
-        this.isSettled = new boolean[watched.length];
-        for (int at = 0; at < watched.length; at++) {
-            others.add(new HashMap<>());
+    /// @param requiredAccusations how many other monitors must also accuse a shard
+    /// @param watchedShards the ranks of the watched shards
+    AccusationTally(int requiredAccusations, int[] watchedShards) {
+        this.requiredAccusations = requiredAccusations;
+        this.watchedShards = watchedShards;
+        this.ownFindings = new Finding[watchedShards.length];
+        this.isSettled = new boolean[watchedShards.length];
+        for (int at = 0; at < watchedShards.length; at++) {
+            peerAccusations.add(new HashMap<>());
         }
-        forget();
+        reset();
     }
 
-    void forget() {
-        Arrays.fill(own, Finding.ALIVE);
-        others.forEach(Map::clear);
+    void reset() {
+        Arrays.fill(ownFindings, Finding.ALIVE);
+        peerAccusations.forEach(Map::clear);
     }
 
-    void find(int at, Finding finding) {
-        own[at] = finding;
+    void recordFinding(int at, Finding finding) {
+        ownFindings[at] = finding;
         isSettled[at] = false;
     }
 
     /// Marks a shard as decided by the quorum, and returns this monitor's own finding.
-    Finding settle(int at) {
+    Finding markDecided(int at) {
         isSettled[at] = true;
-        return own[at];
+        return ownFindings[at];
     }
 
     /// Whether this monitor needs no other accusations.
     boolean decidesAlone() {
-        return needed == 0;
+        return requiredAccusations == 0;
     }
 
     /// The shards that this monitor accuses.
-    List<PartitionId> accused() {
+    List<PartitionId> accusedShards() {
         var accused = new ArrayList<PartitionId>();
-        for (int at = 0; at < own.length; at++) {
-            if (own[at] != Finding.ALIVE) {
-                accused.add(new PartitionId(watched[at]));
+        for (int at = 0; at < ownFindings.length; at++) {
+            if (ownFindings[at] != Finding.ALIVE) {
+                accused.add(new PartitionId(watchedShards[at]));
             }
         }
         return accused;
@@ -70,19 +71,21 @@ final class AccusationTally {
     ///
     /// @param until when they expire
     /// @return the indexes in `watched` of the shards that now have a quorum of accusers
-    List<Integer> hear(Message.Accused said, long now, long until) {
+    List<Integer> recordAccusations(Message.Accused said, long now, long until) {
         var agreed = new ArrayList<Integer>();
-        for (int at = 0; at < own.length; at++) {
-            if (said.accused().contains(new PartitionId(watched[at]))) {
-                others.get(at).put(said.partition(), until);
-                if (own[at] != Finding.ALIVE
+        for (int at = 0; at < ownFindings.length; at++) {
+            if (said.accused().contains(new PartitionId(watchedShards[at]))) {
+                peerAccusations.get(at).put(said.partition(), until);
+                if (ownFindings[at] != Finding.ALIVE
                         && !isSettled[at]
-                        && others.get(at).values().stream().filter(end -> end > now).count()
-                                >= needed) {
+                        && peerAccusations.get(at).values().stream()
+                                        .filter(end -> end > now)
+                                        .count()
+                                >= requiredAccusations) {
                     agreed.add(at);
                 }
             } else {
-                others.get(at).remove(said.partition());
+                peerAccusations.get(at).remove(said.partition());
             }
         }
         return agreed;

@@ -50,7 +50,7 @@ public record Bertier(
     }
 
     @Override
-    public boolean countsHeartbeats() {
+    public boolean needsSequenceNumbers() {
         return true;
     }
 
@@ -63,18 +63,18 @@ public record Bertier(
 
         private final HeartbeatArrivals arrivals =
                 new HeartbeatArrivals(heartbeat().toNanos(), window);
-        private double lateness;
+        private double estimatedDelay;
         private double error;
-        private long last;
-        private long patience;
+        private long lastHeardAt;
+        private long extraMarginNanos;
 
         /// Starts with a margin of one heartbeat period.
         @Override
         public void begin(long now) {
             arrivals.begin(now);
-            lateness = 0;
-            last = now;
-            patience = 0;
+            estimatedDelay = 0;
+            lastHeardAt = now;
+            extraMarginNanos = 0;
             error = errors == 0 ? 0 : heartbeat().toNanos() / errors;
         }
 
@@ -85,31 +85,33 @@ public record Bertier(
         }
 
         private void learnFromMistake(long now) {
-            if (now - last >= suspicion()) {
-                patience += step.toNanos();
+            if (now - lastHeardAt >= suspicion()) {
+                extraMarginNanos += step.toNanos();
             }
-            last = now;
+            lastHeardAt = now;
         }
 
         @Override
         public void heard(long now, long number, long due) {
             learnFromMistake(now);
-            long expected = arrivals.next();
+            long expected = arrivals.nextArrivalTime();
             if (arrivals.heard(now, number)) {
-                double wrong = now - expected - lateness;
-                lateness += weight * wrong;
+                double wrong = now - expected - estimatedDelay;
+                estimatedDelay += weight * wrong;
                 error += weight * (Math.abs(wrong) - error);
             }
         }
 
         @Override
         public long suspicion() {
-            return arrivals.untilNext() + Math.round(lateness + errors * error) + patience;
+            return arrivals.nanosUntilNext()
+                    + Math.round(estimatedDelay + errors * error)
+                    + extraMarginNanos;
         }
 
         @Override
         public long failure() {
-            return suspicion() + confirm();
+            return suspicion() + confirmationNanos();
         }
     }
 }

@@ -12,7 +12,7 @@ record CheckSchedule(long period, long phase) {
     }
 
     /// Returns the time of the first check at or after an instant.
-    long from(long instant) {
+    long firstCheckAtOrAfter(long instant) {
         return period == 0 ? instant : Math.ceilDiv(instant - phase, period) * period + phase;
     }
 }

@@ -19,7 +19,7 @@ public record Coin(
         implements Interest {
 
     @Override
-    public boolean lasts(int told, int members, RandomStream random) {
+    public boolean shouldRetransmit(int told, int members, RandomStream random) {
         return !random.nextBoolean(loss.value());
     }
 }

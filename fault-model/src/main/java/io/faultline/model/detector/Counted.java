@@ -24,7 +24,7 @@ public record Counted(
     }
 
     @Override
-    public boolean lasts(int told, int members, RandomStream random) {
+    public boolean shouldRetransmit(int told, int members, RandomStream random) {
         return told < limit(members);
     }
 

@@ -45,11 +45,11 @@ public record Gossip(
                 Members members)
         implements FailureDetector {
 
-    private static final int UNLIKELY_PERIODS = 12;
+    private static final int WORST_CASE_PERIODS = 12;
 
     public Gossip {
         Require.atLeast(1, "fanOut", fanOut);
-        if (silence instanceof Probe || silence.countsHeartbeats()) {
+        if (silence instanceof Probe || silence.needsSequenceNumbers()) {
             throw new IllegalArgumentException(
                     "silence must be a detector that uses only arrival times, such as"
                         + " heartbeat-timeout or phi-accrual; gossip sends no probes and does not"
@@ -66,7 +66,9 @@ public record Gossip(
     /// heartbeat takes to spread.
     @Override
     public Duration detection() {
-        return silence.detection().multipliedBy(2).plus(heartbeat().multipliedBy(UNLIKELY_PERIODS));
+        return silence.detection()
+                .multipliedBy(2)
+                .plus(heartbeat().multipliedBy(WORST_CASE_PERIODS));
     }
 
     @Override
@@ -77,8 +79,8 @@ public record Gossip(
     @Override
     public HeartbeatListeners listenFor(
             Coordinator coordinator, Healing healing, List<Node> hosts) {
-        var group = members.of(hosts, coordinator.host());
-        GroupMember.<GossipMember>settle(
+        var group = members.buildGroup(hosts, coordinator.host());
+        GroupMember.<GossipMember>createMembers(
                 group, (self, all) -> new GossipMember(this, group, self, all));
         return new GossipListeners(silence.listenFor(coordinator, healing, hosts), hosts.size());
     }
@@ -96,7 +98,7 @@ public record Gossip(
 
     @Override
     public void begin(Node coordinator) {
-        GossipMember.on(coordinator).begin(coordinator.phase(heartbeat()));
+        GossipMember.memberOn(coordinator).begin(coordinator.phase(heartbeat()));
     }
 
     @Override

@@ -17,7 +17,7 @@ record GossipListeners(HeartbeatListeners monitors) implements HeartbeatListener
         for (int rank = 0; rank < partitions; rank++) {
             var partition = new PartitionId(rank);
             for (var listener : monitors.listenersTo(partition)) {
-                GossipMember.on(listener.host()).tell(partition, (HeartbeatMonitor) listener);
+                GossipMember.memberOn(listener.host()).tell(partition, (HeartbeatMonitor) listener);
             }
         }
     }

@@ -24,34 +24,34 @@ import java.util.List;
 public class GossipMember extends GroupMember {
 
     private final Gossip settings;
-    private final List<GossipMember> all;
+    private final List<GossipMember> allMembers;
     private final Beat[] newest;
     private final List<List<HeartbeatMonitor>> monitors = new ArrayList<>();
     private final RandomStream random;
 
-    private long beats;
+    private long heartbeatCounter;
 
-    GossipMember(Gossip settings, MemberGroup group, int self, List<GossipMember> all) {
+    GossipMember(Gossip settings, MemberGroup group, int self, List<GossipMember> allMembers) {
         super(group, self);
         this.settings = settings;
-        this.all = all;
+        this.allMembers = allMembers;
         this.newest = new Beat[group.size()];
         this.random = Kronos.random("gossip/" + this);
-        for (int rank = 0; rank < group.partitions(); rank++) {
+        for (int rank = 0; rank < group.shardCount(); rank++) {
             monitors.add(new ArrayList<>());
         }
-        forget();
+        reset();
     }
 
-    private void forget() {
-        beats = 0;
+    private void reset() {
+        heartbeatCounter = 0;
         for (int member = 0; member < newest.length; member++) {
             newest[member] = new Beat(member, 0, 0);
         }
     }
 
     /// The member on a node; the first one if there are several.
-    static GossipMember on(Node host) {
+    static GossipMember memberOn(Node host) {
         return host.resident(GossipMember.class, _ -> true);
     }
 
@@ -68,35 +68,35 @@ public class GossipMember extends GroupMember {
     }
 
     @Override
-    void takePart(long late) {
-        beatAfter(late);
+    void runProtocol(long late) {
+        scheduleHeartbeat(late);
     }
 
-    private void beatAfter(long nanos) {
-        whileUp(nanos, Turn.TIMER.of(about(self)), () -> this.beat());
+    private void scheduleHeartbeat(long nanos) {
+        whileUp(nanos, Turn.TIMER.of(shardTagFor(self)), () -> this.beat());
     }
 
     /// Increments the heartbeat counter, and gossips the table of counters.
     public void beat() {
-        beatAfter(settings.heartbeat().toNanos());
-        hear(new Beat(self, host().incarnation(), ++beats));
+        scheduleHeartbeat(settings.heartbeat().toNanos());
+        mergeHeartbeat(new Beat(self, host().incarnation(), ++heartbeatCounter));
         var known = List.of(newest);
-        for (int other : others()) {
+        for (int other : samplePeers()) {
             send(
-                    all.get(other),
+                    allMembers.get(other),
                     switch (settings.exchange()) {
-                        case PUSH -> new GossipMessage.News(about(other), known);
-                        case PUSH_PULL -> new GossipMessage.Digest(about(other), self, known);
+                        case PUSH -> new GossipMessage.News(shardTagFor(other), known);
+                        case PUSH_PULL -> new GossipMessage.Digest(shardTagFor(other), self, known);
                     });
         }
     }
 
     /// Samples `fanOut` distinct peers.
-    private List<Integer> others() {
+    private List<Integer> samplePeers() {
         var chosen = new ArrayList<Integer>();
-        int count = Math.min(settings.fanOut(), all.size() - 1);
+        int count = Math.min(settings.fanOut(), allMembers.size() - 1);
         while (chosen.size() < count) {
-            int other = random.nextInt(all.size() - 1);
+            int other = random.nextInt(allMembers.size() - 1);
             int member = other < self ? other : other + 1;
             if (!chosen.contains(member)) {
                 chosen.add(member);
@@ -110,13 +110,13 @@ public class GossipMember extends GroupMember {
         switch (message) {
             case GossipMessage.Digest(_, var from, var known) -> reply(from, known);
             case GossipMessage.Reply(_, var from, var newer, var wanted) -> {
-                newer.forEach(this::hear);
+                newer.forEach(this::mergeHeartbeat);
                 if (!wanted.isEmpty()) {
                     var beats = wanted.stream().map(member -> newest[member]).toList();
-                    send(all.get(from), new GossipMessage.News(about(from), beats));
+                    send(allMembers.get(from), new GossipMessage.News(shardTagFor(from), beats));
                 }
             }
-            case GossipMessage.News(_, var beats) -> beats.forEach(this::hear);
+            case GossipMessage.News(_, var beats) -> beats.forEach(this::mergeHeartbeat);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
     }
@@ -133,11 +133,12 @@ public class GossipMember extends GroupMember {
             }
         }
         send(
-                all.get(to),
-                new GossipMessage.Reply(about(to), self, List.copyOf(newer), List.copyOf(wanted)));
+                allMembers.get(to),
+                new GossipMessage.Reply(
+                        shardTagFor(to), self, List.copyOf(newer), List.copyOf(wanted)));
     }
 
-    private void hear(Beat beat) {
+    private void mergeHeartbeat(Beat beat) {
         var before = newest[beat.member()];
         if (!beat.isNewerThan(before)) {
             return;
@@ -155,6 +156,6 @@ public class GossipMember extends GroupMember {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        forget();
+        reset();
     }
 }

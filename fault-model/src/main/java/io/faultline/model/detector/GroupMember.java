@@ -19,7 +19,7 @@ abstract class GroupMember extends Actor {
 
     final MemberGroup group;
     final int self;
-    boolean hasBegun;
+    boolean hasStarted;
 
     /// @param self its number in the group
     GroupMember(MemberGroup group, int self) {
@@ -31,7 +31,7 @@ abstract class GroupMember extends Actor {
     /// Creates the members of a group on their nodes.
     ///
     /// @param make creates a member from its number and the list of all members
-    static <M extends GroupMember> void settle(
+    static <M extends GroupMember> void createMembers(
             MemberGroup group, BiFunction<Integer, List<M>, M> make) {
         var members = new ArrayList<M>();
         var all = Collections.unmodifiableList(members);
@@ -42,41 +42,41 @@ abstract class GroupMember extends Actor {
     }
 
     /// Finds the member of a type that represents a shard.
-    static <M extends GroupMember> M of(Class<M> kind, PartitionId partition, Node host) {
-        return host.resident(kind, member -> member.group.of(partition) == member.self);
+    static <M extends GroupMember> M memberFor(Class<M> kind, PartitionId partition, Node host) {
+        return host.resident(kind, member -> member.group.memberOf(partition) == member.self);
     }
 
     /// Starts the member that represents a shard, once for all of its shards.
     static void begin(
             Class<? extends GroupMember> kind, PartitionId partition, Node host, long late) {
-        var member = of(kind, partition, host);
-        if (member.group.beginsWith(member.self, partition)) {
+        var member = memberFor(kind, partition, host);
+        if (member.group.isFirstShardOf(member.self, partition)) {
             member.begin(late);
         }
     }
 
     /// Returns the shard with which a message to another member is tagged.
-    final PartitionId about(int member) {
-        return group.about(member, self);
+    final PartitionId shardTagFor(int member) {
+        return group.shardTag(member, self);
     }
 
     /// Starts the member after a delay, in nanoseconds.
     public void begin(long late) {
-        hasBegun = true;
+        hasStarted = true;
         if (host().isUp()) {
-            takePart(late);
+            runProtocol(late);
         }
     }
 
     /// Runs the protocol from now on, until the node crashes.
     ///
     /// @param late the delay before the first action, in nanoseconds
-    abstract void takePart(long late);
+    abstract void runProtocol(long late);
 
     @Override
     @NonEvent
     public void nodeRestarted() {
-        if (hasBegun) {
+        if (hasStarted) {
             this.begin(0);
         }
     }

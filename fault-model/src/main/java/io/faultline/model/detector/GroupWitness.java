@@ -35,7 +35,7 @@ abstract class GroupWitness extends Actor implements StatusListener {
     /// Whether the local member considers a shard alive.
     abstract boolean isAlive(PartitionId partition);
 
-    final void tell(PartitionId partition, Finding finding) {
+    final void reportFinding(PartitionId partition, Finding finding) {
         finding.tell(controller, partition);
     }
 
@@ -48,18 +48,18 @@ abstract class GroupWitness extends Actor implements StatusListener {
     public void statusChanged(Change change) {
         if (change.to() == PartitionStatus.SUSPECTED
                 && change.reason() != StatusReason.HEARTBEAT_MISS) {
-            speakFor(change.partition());
+            reportIfAlive(change.partition());
         }
     }
 
     @Override
     public void doubt(PartitionId partition) {
-        speakFor(partition);
+        reportIfAlive(partition);
     }
 
-    private void speakFor(PartitionId partition) {
+    private void reportIfAlive(PartitionId partition) {
         if (isAlive(partition)) {
-            tell(partition, Finding.ALIVE);
+            reportFinding(partition, Finding.ALIVE);
         }
     }
 

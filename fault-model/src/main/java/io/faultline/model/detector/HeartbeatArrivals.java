@@ -8,9 +8,9 @@ final class HeartbeatArrivals {
 
     private final long period;
     private final RecentValues offsets;
-    private long newest;
+    private long newestSequenceNumber;
     private long heard;
-    private long expected;
+    private long expectedArrival;
 
     /// @param window the number of heartbeats in the estimate
     HeartbeatArrivals(long period, int window) {
@@ -20,37 +20,37 @@ final class HeartbeatArrivals {
 
     void begin(long now) {
         offsets.clear();
-        newest = -1;
+        newestSequenceNumber = -1;
         heard = now;
-        expected = now + period;
+        expectedArrival = now + period;
     }
 
     /// Records a sign of life other than a heartbeat. The next heartbeat is expected no earlier
     /// than one period later.
     void heard(long now) {
         heard = now;
-        expected = Math.max(expected, now + period);
+        expectedArrival = Math.max(expectedArrival, now + period);
     }
 
     /// Records a heartbeat, and returns whether it is the newest so far.
     boolean heard(long now, long number) {
         heard = now;
-        if (number <= newest) {
+        if (number <= newestSequenceNumber) {
             return false;
         }
-        newest = number;
+        newestSequenceNumber = number;
         offsets.add(now - number * period);
-        expected = Math.round(offsets.mean()) + (number + 1) * period;
+        expectedArrival = Math.round(offsets.mean()) + (number + 1) * period;
         return true;
     }
 
     /// The time from the last sign of life to the expected next heartbeat.
-    long untilNext() {
-        return expected - heard;
+    long nanosUntilNext() {
+        return expectedArrival - heard;
     }
 
     /// The expected arrival time of the next heartbeat.
-    long next() {
-        return expected;
+    long nextArrivalTime() {
+        return expectedArrival;
     }
 }

@@ -16,13 +16,13 @@ public sealed interface HeartbeatDetector extends FailureDetector
         permits HeartbeatTimeout, StandardHeartbeatDetector, Session, Probe, OwnHeartbeatDetector {
 
     /// The number of punctual heartbeats after which a detector is in its steady state.
-    int FEW = 10;
+    int WARM_UP_HEARTBEATS = 10;
 
     /// The interval between checks for silence; 0 to detect it at the exact time.
     Duration check();
 
     /// The schedule of those checks for the monitors on a node.
-    default CheckSchedule looks(Node host) {
+    default CheckSchedule checkSchedule(Node host) {
         return new CheckSchedule(check().toNanos());
     }
 
@@ -38,14 +38,14 @@ public sealed interface HeartbeatDetector extends FailureDetector
     }
 
     /// Whether heartbeats must carry their sequence number and scheduled time.
-    default boolean countsHeartbeats() {
+    default boolean needsSequenceNumbers() {
         return false;
     }
 
     @Override
     default void enlist(Partition partition) {
         partition.beatEvery(heartbeat());
-        if (countsHeartbeats()) {
+        if (needsSequenceNumbers()) {
             partition.numberHeartbeats();
         }
     }
@@ -67,21 +67,21 @@ public sealed interface HeartbeatDetector extends FailureDetector
     /// Assumes that heartbeats arrive as regularly as they are sent.
     @Override
     default Duration detection() {
-        return Duration.ofNanos(steady().failure()).plus(check()).plus(heartbeat());
+        return Duration.ofNanos(steadyStateTolerance().failure()).plus(check()).plus(heartbeat());
     }
 
     /// The silence after which a shard is suspected, if heartbeats arrive as regularly as they are
     /// sent.
     default Duration suspicion() {
-        return Duration.ofNanos(steady().suspicion());
+        return Duration.ofNanos(steadyStateTolerance().suspicion());
     }
 
     /// Returns the timeout rule's state after a few punctual heartbeats.
-    private Tolerance steady() {
+    private Tolerance steadyStateTolerance() {
         var tolerance = tolerance();
         long period = heartbeat().toNanos();
         tolerance.begin(0);
-        for (int i = 1; i <= FEW; i++) {
+        for (int i = 1; i <= WARM_UP_HEARTBEATS; i++) {
             tolerance.heard(i * period, i, i * period);
         }
         return tolerance;

@@ -51,7 +51,7 @@ public abstract class HeartbeatMonitor extends Listener {
     /// @param watched the ranks of the partitions that it listens to, in ascending order
     protected HeartbeatMonitor(String name, Node host, HeartbeatDetector settings, int[] watched) {
         super(name, host);
-        this.looks = settings.looks(host);
+        this.looks = settings.checkSchedule(host);
         this.tolerances = new Tolerance[watched.length];
         this.watched = watched;
         this.lastHeard = new long[watched.length];
@@ -116,9 +116,11 @@ public abstract class HeartbeatMonitor extends Listener {
             return;
         }
         if (opinions[at] == Opinion.SUSPECTED || opinions[at] == Opinion.FAILED) {
-            checkAt(partition, looks.from(clock().counted()));
+            checkAt(partition, looks.firstCheckAtOrAfter(clock().counted()));
         } else if (tolerance.isLearning() || wasClockSet) {
-            lookInTime(partition, looks.from(clock().counted() + tolerance.suspicion()));
+            lookInTime(
+                    partition,
+                    looks.firstCheckAtOrAfter(clock().counted() + tolerance.suspicion()));
         }
     }
 
@@ -131,7 +133,7 @@ public abstract class HeartbeatMonitor extends Listener {
         int at = place(partition);
         if (opinions[at] == Opinion.TRUSTED || opinions[at] == Opinion.DOUBTED) {
             tolerances[at].asked(clock().read() - lastHeard[at], nanos);
-            lookInTime(partition, looks.from(clock().counted() + nanos));
+            lookInTime(partition, looks.firstCheckAtOrAfter(clock().counted() + nanos));
         }
     }
 
@@ -195,7 +197,7 @@ public abstract class HeartbeatMonitor extends Listener {
             return;
         }
         if (isQuiet()) {
-            checkAt(partition, looks.from(quietUntil));
+            checkAt(partition, looks.firstCheckAtOrAfter(quietUntil));
             return;
         }
         int at = place(partition);
@@ -237,7 +239,7 @@ public abstract class HeartbeatMonitor extends Listener {
     protected final void doubted(PartitionId partition) {
         if (opinions[place(partition)] == Opinion.TRUSTED) {
             opinions[place(partition)] = Opinion.DOUBTED;
-            checkAt(partition, looks.from(clock().counted()));
+            checkAt(partition, looks.firstCheckAtOrAfter(clock().counted()));
         }
     }
 
@@ -246,14 +248,14 @@ public abstract class HeartbeatMonitor extends Listener {
         if (opinions[place(partition)] == Opinion.TRUSTED) {
             opinions[place(partition)] = Opinion.DOUBTED;
         }
-        checkAt(partition, looks.from(clock().counted()));
+        checkAt(partition, looks.firstCheckAtOrAfter(clock().counted()));
     }
 
     /// Another watcher has heard from a partition. If it has been silent here for too long, the
     /// next check will say so again.
     protected final void absolve(PartitionId partition) {
         if (opinions[place(partition)] == Opinion.SUSPECTED) {
-            checkAt(partition, looks.from(clock().counted()));
+            checkAt(partition, looks.firstCheckAtOrAfter(clock().counted()));
         }
         opinions[place(partition)] = Opinion.TRUSTED;
     }
@@ -284,7 +286,7 @@ public abstract class HeartbeatMonitor extends Listener {
         for (int at = 0; at < watched.length; at++) {
             listenTo(at);
             if (opinions[at] != Opinion.FAILED) {
-                checkAt(new PartitionId(watched[at]), looks.from(clock().counted()));
+                checkAt(new PartitionId(watched[at]), looks.firstCheckAtOrAfter(clock().counted()));
             }
         }
     }
@@ -310,7 +312,7 @@ public abstract class HeartbeatMonitor extends Listener {
     private void lookAtAll() {
         for (int at = 0; at < watched.length; at++) {
             if (checks[at] != null && checks[at].isPending()) {
-                checkAt(new PartitionId(watched[at]), looks.from(clock().counted()));
+                checkAt(new PartitionId(watched[at]), looks.firstCheckAtOrAfter(clock().counted()));
             }
         }
     }
@@ -332,7 +334,7 @@ public abstract class HeartbeatMonitor extends Listener {
 
     /// @param heard what the clock showed when the partition was last heard
     private void checkAfter(PartitionId partition, long heard, long silence) {
-        checkAt(partition, looks.from(clock().countedWhenShowing(heard) + silence));
+        checkAt(partition, looks.firstCheckAtOrAfter(clock().countedWhenShowing(heard) + silence));
     }
 
     /// @param time what the clock will have counted then

@@ -19,18 +19,18 @@ public enum IntervalModel {
     LOGISTIC;
 
     /// The largest supported phi, close to the limit of a `double`.
-    static final double MOST = 300;
+    static final double MAX_PHI = 300;
 
-    private static final int HALVINGS = 80;
+    private static final int BISECTION_STEPS = 80;
 
     /// Computes the length of silence at which phi reaches the threshold.
     interface Reach {
         /// @param mean of the intervals, in nanoseconds
         /// @param deviation of the intervals, in nanoseconds
-        double of(double mean, double deviation);
+        double timeoutNanos(double mean, double deviation);
     }
 
-    Reach reach(double phi) {
+    Reach timeoutFunction(double phi) {
         return switch (this) {
             case NORMAL -> {
                 double far = solve(IntervalModel::normalPhi, phi);
@@ -63,7 +63,7 @@ public enum IntervalModel {
     private static double solve(DoubleUnaryOperator growing, double value) {
         double low = -40;
         double high = 40;
-        for (int i = 0; i < HALVINGS; i++) {
+        for (int i = 0; i < BISECTION_STEPS; i++) {
             double middle = (low + high) / 2;
             if (growing.applyAsDouble(middle) < value) {
                 low = middle;

@@ -11,7 +11,7 @@ import java.util.List;
 final class MemberGroup {
 
     private final List<Seat> seats;
-    private final int[] members;
+    private final int[] memberByShard;
 
     /// One member's node and shards.
     ///
@@ -21,10 +21,10 @@ final class MemberGroup {
     /// @param partitions the total number of shards
     MemberGroup(List<Seat> seats, int partitions) {
         this.seats = List.copyOf(seats);
-        this.members = new int[partitions];
+        this.memberByShard = new int[partitions];
         for (int member = 0; member < seats.size(); member++) {
             for (var partition : seats.get(member).partitions()) {
-                members[partition.rank()] = member;
+                memberByShard[partition.rank()] = member;
             }
         }
     }
@@ -34,8 +34,8 @@ final class MemberGroup {
     }
 
     /// The total number of shards.
-    int partitions() {
-        return members.length;
+    int shardCount() {
+        return memberByShard.length;
     }
 
     Seat seat(int member) {
@@ -43,19 +43,19 @@ final class MemberGroup {
     }
 
     /// The member that represents a shard.
-    int of(PartitionId partition) {
-        return members[partition.rank()];
+    int memberOf(PartitionId partition) {
+        return memberByShard[partition.rank()];
     }
 
     /// Whether a shard is a member's first, whose start also starts the member.
-    boolean beginsWith(int member, PartitionId partition) {
+    boolean isFirstShardOf(int member, PartitionId partition) {
         var own = seats.get(member).partitions();
         return !own.isEmpty() && own.getFirst().equals(partition);
     }
 
     /// Returns the shard with which a message between members is tagged: one of the receiver's, or
     /// of the sender's if the receiver has none.
-    PartitionId about(int to, int from) {
+    PartitionId shardTag(int to, int from) {
         for (int member : new int[] {to, from, seats.size() - 2}) {
             if (!seats.get(member).partitions().isEmpty()) {
                 return seats.get(member).partitions().getFirst();

@@ -20,7 +20,7 @@ public enum Members {
     ///
     /// @param hosts the node of each shard, in rank order
     /// @param coordinator the coordinator's node, which gets an additional, last member
-    MemberGroup of(List<Node> hosts, Node coordinator) {
+    MemberGroup buildGroup(List<Node> hosts, Node coordinator) {
         var seats = new ArrayList<MemberGroup.Seat>();
         var ranks = IntStream.range(0, hosts.size()).boxed().toList();
         if (this == PARTITIONS) {

@@ -44,45 +44,45 @@ public record MissedHeartbeats(
         private final Unevenness unevenness = new Unevenness();
 
         // Whether each recent period was silent, oldest first.
-        private final boolean[] silent = new boolean[window.orElse(misses)];
+        private final boolean[] silentPeriods = new boolean[window.orElse(misses)];
         private boolean hasHeard;
-        private long last;
+        private long lastHeardAt;
         private long suspicion;
 
         @Override
         public void begin(long now) {
-            Arrays.fill(silent, false);
-            unevenness.forget();
+            Arrays.fill(silentPeriods, false);
+            unevenness.reset();
             hasHeard = false;
-            last = now;
-            suspicion = reckon();
+            lastHeardAt = now;
+            suspicion = computeSuspicionTimeout();
         }
 
         @Override
         public void heard(long now) {
-            int passed = Math.clamp(Math.round((double) (now - last) / period), 0, 1 << 30);
+            int passed = Math.clamp(Math.round((double) (now - lastHeardAt) / period), 0, 1 << 30);
             if (hasHeard) {
-                unevenness.add(Math.abs(now - last - passed * period));
+                unevenness.add(Math.abs(now - lastHeardAt - passed * period));
             }
-            for (int i = 0; i < silent.length && passed > 0; i++) {
-                silent[i] = i + passed >= silent.length || silent[i + passed];
+            for (int i = 0; i < silentPeriods.length && passed > 0; i++) {
+                silentPeriods[i] = i + passed >= silentPeriods.length || silentPeriods[i + passed];
             }
-            silent[silent.length - 1] = false;
+            silentPeriods[silentPeriods.length - 1] = false;
             hasHeard = true;
-            last = now;
-            suspicion = reckon();
+            lastHeardAt = now;
+            suspicion = computeSuspicionTimeout();
         }
 
         /// Returns the silence after which the miss count reaches the limit, if no more heartbeats
         /// arrive.
-        private long reckon() {
+        private long computeSuspicionTimeout() {
             int count = 0;
-            for (boolean one : silent) {
+            for (boolean one : silentPeriods) {
                 count += one ? 1 : 0;
             }
             int more = 0;
             while (count < misses) {
-                count += silent[more] ? 0 : 1;
+                count += silentPeriods[more] ? 0 : 1;
                 more++;
             }
             return more == 0 ? 0 : more * period + Math.min(period, unevenness.after(more, period));
@@ -95,33 +95,33 @@ public record MissedHeartbeats(
 
         @Override
         public long failure() {
-            return suspicion + confirm();
+            return suspicion + confirmationNanos();
         }
     }
 
     /// The recent jitter: the largest deviation of a heartbeat interval from whole periods.
     private static final class Unevenness {
 
-        private static final int MANY = 30;
-        private static final int MARGIN = 4;
+        private static final int WINDOW_SIZE = 30;
+        private static final int MIN_MARGIN_FACTOR = 4;
         private static final long UNKNOWN = -1;
 
-        private long worst;
-        private long worstBefore;
+        private long maxDeviation;
+        private long previousMaxDeviation;
         private int count;
 
-        void forget() {
-            worst = 0;
-            worstBefore = UNKNOWN;
+        void reset() {
+            maxDeviation = 0;
+            previousMaxDeviation = UNKNOWN;
             count = 0;
         }
 
         void add(long difference) {
-            worst = Math.max(worst, difference);
+            maxDeviation = Math.max(maxDeviation, difference);
             count++;
-            if (count == MANY) {
-                worstBefore = worst;
-                worst = 0;
+            if (count == WINDOW_SIZE) {
+                previousMaxDeviation = maxDeviation;
+                maxDeviation = 0;
                 count = 0;
             }
         }
@@ -130,10 +130,11 @@ public record MissedHeartbeats(
         /// accumulates with each period. If a single miss decides, the allowance is a whole period
         /// until enough samples exist.
         long after(int periods, long period) {
-            boolean isKnown = worstBefore != UNKNOWN || count > 0 && worst == 0;
+            boolean isKnown = previousMaxDeviation != UNKNOWN || count > 0 && maxDeviation == 0;
             return periods == 1 && !isKnown
                     ? period
-                    : Math.max(MARGIN, periods) * Math.max(worst, worstBefore);
+                    : Math.max(MIN_MARGIN_FACTOR, periods)
+                            * Math.max(maxDeviation, previousMaxDeviation);
         }
     }
 }

@@ -34,7 +34,7 @@ public record NfdE(
     }
 
     @Override
-    public boolean countsHeartbeats() {
+    public boolean needsSequenceNumbers() {
         return true;
     }
 
@@ -65,12 +65,12 @@ public record NfdE(
 
         @Override
         public long suspicion() {
-            return arrivals.untilNext() + margin.toNanos();
+            return arrivals.nanosUntilNext() + margin.toNanos();
         }
 
         @Override
         public long failure() {
-            return suspicion() + confirm();
+            return suspicion() + confirmationNanos();
         }
     }
 }

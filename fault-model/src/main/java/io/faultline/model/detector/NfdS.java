@@ -26,7 +26,7 @@ public record NfdS(
     }
 
     @Override
-    public boolean countsHeartbeats() {
+    public boolean needsSequenceNumbers() {
         return true;
     }
 
@@ -37,12 +37,12 @@ public record NfdS(
 
     private final class Freshness implements Tolerance {
 
-        private long newest;
+        private long newestSendTime;
         private long heard;
 
         @Override
         public void begin(long now) {
-            newest = now;
+            newestSendTime = now;
             heard = now;
         }
 
@@ -53,19 +53,19 @@ public record NfdS(
 
         @Override
         public void heard(long now, long number, long due) {
-            newest = Math.max(newest, due);
+            newestSendTime = Math.max(newestSendTime, due);
             heard = now;
         }
 
         /// The time from the last arrival to the deadline of the next heartbeat.
         @Override
         public long suspicion() {
-            return newest + heartbeat().toNanos() + shift.toNanos() - heard;
+            return newestSendTime + heartbeat().toNanos() + shift.toNanos() - heard;
         }
 
         @Override
         public long failure() {
-            return suspicion() + confirm();
+            return suspicion() + confirmationNanos();
         }
     }
 }

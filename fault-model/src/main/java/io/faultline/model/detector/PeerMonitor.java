@@ -118,7 +118,7 @@ public class PeerMonitor extends HeartbeatMonitor {
                 if (strike > strikes[place(partition)]) {
                     strikes[place(partition)] = strike;
                     cancel(place(partition));
-                    ballots.ifPresent(all -> all.find(place(partition), Finding.ALIVE));
+                    ballots.ifPresent(all -> all.recordFinding(place(partition), Finding.ALIVE));
                     trust(partition);
                 }
             }
@@ -184,7 +184,7 @@ public class PeerMonitor extends HeartbeatMonitor {
 
     private void find(PartitionId partition, Finding finding) {
         var all = ballots.orElseThrow();
-        all.find(place(partition), finding);
+        all.recordFinding(place(partition), finding);
         if (finding == Finding.ALIVE) {
             withdrawsUntil = host().clock().counted() + votes.orElseThrow().valid().toNanos();
             if (!isReplica) {
@@ -202,7 +202,7 @@ public class PeerMonitor extends HeartbeatMonitor {
         if (isReplica || ballots.isEmpty()) {
             return;
         }
-        var accused = ballots.get().accused();
+        var accused = ballots.get().accusedShards();
         if (!accused.isEmpty() || host().clock().counted() < withdrawsUntil) {
             host().network().send(host(), other, new Message.Accused(self, accused));
         }
@@ -212,10 +212,10 @@ public class PeerMonitor extends HeartbeatMonitor {
     private void count(Message.Accused vote) {
         long now = host().clock().counted();
         long until = now + votes.orElseThrow().valid().toNanos();
-        for (int at : ballots.orElseThrow().hear(vote, now, until)) {
+        for (int at : ballots.orElseThrow().recordAccusations(vote, now, until)) {
             var partition = new PartitionId(watched[at]);
             testify(partition);
-            for (var other : colleagues.all()) {
+            for (var other : colleagues.shardMonitors()) {
                 other.filter(watcher -> watcher != this && watcher.self.rank() != partition.rank())
                         .ifPresent(watcher -> send(watcher, new Message.Agreed(partition)));
             }
@@ -224,7 +224,7 @@ public class PeerMonitor extends HeartbeatMonitor {
 
     /// Most agree on a partition; one that is heard here speaks for itself.
     private void testify(PartitionId partition) {
-        var finding = ballots.orElseThrow().settle(place(partition));
+        var finding = ballots.orElseThrow().markDecided(place(partition));
         if (finding != Finding.ALIVE && !isReplica) {
             send(jury, testimony(partition, finding));
         }
@@ -248,7 +248,7 @@ public class PeerMonitor extends HeartbeatMonitor {
         forget();
         Arrays.fill(strikes, UNTOLD);
         said = 0;
-        ballots.ifPresent(AccusationTally::forget);
+        ballots.ifPresent(AccusationTally::reset);
     }
 
     @Override

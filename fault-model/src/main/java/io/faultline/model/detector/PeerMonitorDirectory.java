@@ -10,32 +10,34 @@ import java.util.stream.IntStream;
 /// One failure monitor's directory of its peer monitors, to which it sends accusations and requests
 /// for a second opinion.
 ///
-/// @param all the monitor of each shard, by rank
+/// @param shardMonitors the monitor of each shard, by rank
 /// @param replicas the monitors of replicas, which have no vote
 /// @param self the shard whose monitor owns this directory
 record PeerMonitorDirectory(
-        List<Optional<PeerMonitor>> all, List<PeerMonitor> replicas, PartitionId self) {
+        List<Optional<PeerMonitor>> shardMonitors, List<PeerMonitor> replicas, PartitionId self) {
 
     /// The empty directory, for when only the coordinator monitors.
     static final PeerMonitorDirectory NONE =
             new PeerMonitorDirectory(List.of(), List.of(), new PartitionId(0));
 
     /// Returns the monitor that acts for a shard.
-    Optional<PeerMonitor> of(PartitionId partition) {
-        return partition.rank() < all.size() ? all.get(partition.rank()) : Optional.empty();
+    Optional<PeerMonitor> monitorFor(PartitionId partition) {
+        return partition.rank() < shardMonitors.size()
+                ? shardMonitors.get(partition.rank())
+                : Optional.empty();
     }
 
     /// Returns the monitor that acts for a replica.
-    Optional<PeerMonitor> replica(int number) {
+    Optional<PeerMonitor> replicaMonitor(int number) {
         return number < replicas.size() ? Optional.of(replicas.get(number)) : Optional.empty();
     }
 
     /// Chooses at random another monitor that also watches a shard.
-    Optional<PeerMonitor> another(PartitionId partition, RandomStream choices) {
+    Optional<PeerMonitor> randomOtherMonitor(PartitionId partition, RandomStream choices) {
         var others =
-                IntStream.range(0, all.size())
+                IntStream.range(0, shardMonitors.size())
                         .filter(rank -> rank != self.rank())
-                        .mapToObj(all::get)
+                        .mapToObj(shardMonitors::get)
                         .flatMap(Optional::stream)
                         .filter(watcher -> watcher.watches(partition))
                         .toList();

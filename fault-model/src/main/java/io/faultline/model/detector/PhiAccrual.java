@@ -44,17 +44,17 @@ public record PhiAccrual(
         @Unwrapped HeartbeatSettings listening)
         implements StandardHeartbeatDetector {
 
-    private static final int FIRST_GUESS = 4;
+    private static final int INITIAL_DEVIATION_DIVISOR = 4;
 
     public PhiAccrual {
         Require.atLeast(1, "window", window);
         Require.notNegative("deviation", deviation);
         Require.notNegative("pause", pause);
         longest.ifPresent(span -> Require.positive("longest", span));
-        if (!(threshold > 0 && threshold <= IntervalModel.MOST)) {
+        if (!(threshold > 0 && threshold <= IntervalModel.MAX_PHI)) {
             throw new IllegalArgumentException(
                     "threshold must be greater than 0 and at most "
-                            + (int) IntervalModel.MOST
+                            + (int) IntervalModel.MAX_PHI
                             + "; got "
                             + threshold);
         }
@@ -62,7 +62,7 @@ public record PhiAccrual(
 
     @Override
     public Tolerance tolerance() {
-        return new Learnt(model.reach(threshold));
+        return new Learnt(model.timeoutFunction(threshold));
     }
 
     private final class Learnt implements Tolerance {
@@ -70,7 +70,7 @@ public record PhiAccrual(
         private final IntervalModel.Reach reach;
         private final RecentValues intervals = new RecentValues(window);
         private boolean isFirst;
-        private long last;
+        private long lastHeardAt;
         private long suspicion;
 
         Learnt(IntervalModel.Reach reach) {
@@ -82,26 +82,29 @@ public record PhiAccrual(
             isFirst = true;
             intervals.clear();
             long period = heartbeat().toNanos();
-            intervals.add(period - period / FIRST_GUESS);
-            intervals.add(period + period / FIRST_GUESS);
-            learn();
+            intervals.add(period - period / INITIAL_DEVIATION_DIVISOR);
+            intervals.add(period + period / INITIAL_DEVIATION_DIVISOR);
+            updateSuspicionTimeout();
         }
 
         @Override
         public void heard(long now) {
-            long interval = now - last;
-            last = now;
+            long interval = now - lastHeardAt;
+            lastHeardAt = now;
             if (isFirst) {
                 isFirst = false;
             } else if (interval < longest.map(Duration::toNanos).orElse(suspicion)) {
                 intervals.add(interval);
-                learn();
+                updateSuspicionTimeout();
             }
         }
 
-        private void learn() {
+        private void updateSuspicionTimeout() {
             double spread = Math.max(deviation.toNanos(), intervals.deviation());
-            suspicion = (long) Math.ceil(reach.of(intervals.mean() + pause.toNanos(), spread));
+            suspicion =
+                    (long)
+                            Math.ceil(
+                                    reach.timeoutNanos(intervals.mean() + pause.toNanos(), spread));
         }
 
         @Override
@@ -111,7 +114,7 @@ public record PhiAccrual(
 
         @Override
         public long failure() {
-            return suspicion + confirm();
+            return suspicion + confirmationNanos();
         }
     }
 }

@@ -75,26 +75,27 @@ public record Probe(
                     "helpers must be 0 if secondOpinion is true: use either indirect probes after"
                             + " every miss or a second opinion on the last one");
         }
-        if (pace == Pace.AFTER_QUESTION && patience(timeout, helpers).compareTo(heartbeat) > 0) {
+        if (pace == Pace.AFTER_QUESTION
+                && totalProbeTimeout(timeout, helpers).compareTo(heartbeat) > 0) {
             throw new IllegalArgumentException(
                     "heartbeat must be at least timeout (twice that with helpers) unless pace is"
                         + " after-answer, so that a probe times out before the next one is sent");
         }
     }
 
-    private static Duration patience(Duration timeout, int helpers) {
+    private static Duration totalProbeTimeout(Duration timeout, int helpers) {
         return helpers == 0 ? timeout : timeout.multipliedBy(2);
     }
 
     /// Each node checks with its own phase.
     @Override
-    public CheckSchedule looks(Node host) {
+    public CheckSchedule checkSchedule(Node host) {
         return new CheckSchedule(check.toNanos(), host.phase(check));
     }
 
     @Override
     public Duration detection() {
-        return Duration.ofNanos(new Unanswered().begun(0))
+        return Duration.ofNanos(new Unanswered().suspicionTimeout(0))
                 .plus(secondOpinion ? timeout.multipliedBy(2) : Duration.ZERO)
                 .plus(check.multipliedBy(misses + 1L))
                 .plus(confirm);
@@ -121,9 +122,9 @@ public record Probe(
     /// Returns the time from sending a probe until the shard is suspected, in nanoseconds.
     ///
     /// @param missed the number of preceding probes without a response
-    long left(int missed) {
+    long nanosUntilSuspicion(int missed) {
         long period = heartbeat.toNanos();
-        long patience = patience(timeout, helpers).toNanos();
+        long patience = totalProbeTimeout(timeout, helpers).toNanos();
         int more = Math.max(0, misses - 1 - missed);
         return patience + more * (pace == Pace.AFTER_ANSWER ? period + patience : period);
     }
@@ -146,31 +147,31 @@ public record Probe(
     /// The timeout rule for probes. It sees only responses that arrived in time.
     private final class Unanswered implements Tolerance {
 
-        private final long patience = patience(timeout, helpers).toNanos();
+        private final long probeTimeoutNanos = totalProbeTimeout(timeout, helpers).toNanos();
         private long suspicion;
 
         @Override
         public void begin(long now) {
-            suspicion = begun(0);
+            suspicion = suspicionTimeout(0);
         }
 
         /// @param since the time since the last successful probe was sent
-        private long begun(long since) {
+        private long suspicionTimeout(long since) {
             long period = heartbeat.toNanos();
             return switch (pace) {
-                case AFTER_QUESTION -> misses * period + patience - since;
-                case AFTER_ANSWER -> misses * (period + patience);
+                case AFTER_QUESTION -> misses * period + probeTimeoutNanos - since;
+                case AFTER_ANSWER -> misses * (period + probeTimeoutNanos);
             };
         }
 
         @Override
         public void heard(long now) {
-            suspicion = begun(0);
+            suspicion = suspicionTimeout(0);
         }
 
         @Override
         public void heard(long now, long number, long asked) {
-            suspicion = begun(now - asked);
+            suspicion = suspicionTimeout(now - asked);
         }
 
         @Override

@@ -27,38 +27,38 @@ public class Prober extends Actor {
 
     private final Probe settings;
     private final HeartbeatMonitor monitor;
-    private final int[] watched;
+    private final int[] watchedShards;
     private final Timer[] timers;
-    private final long[] numbers;
+    private final long[] sequenceNumbers;
     private final boolean[] isAnswered;
-    private final long[] asked; // send times, by the monotonic clock
-    private final int[] missed;
+    private final long[] probeSentAt; // send times, by the monotonic clock
+    private final int[] missCounts;
 
     private List<Partition> partitions = List.of();
-    private PeerMonitorDirectory colleagues = PeerMonitorDirectory.NONE;
-    private RandomStream choices;
+    private PeerMonitorDirectory peerMonitors = PeerMonitorDirectory.NONE;
+    private RandomStream random;
     private boolean hasStarted;
 
     // Replicas are probed as well, and always respond.
     private Timer[] replicaTimers = {};
-    private long[] replicaAsked = {};
+    private long[] replicaProbeSentAt = {};
 
-    private final Map<Long, Errand> errands = new HashMap<>(); // never iterated
-    private long lastErrand;
+    private final Map<Long, Errand> delegatedProbes = new HashMap<>(); // never iterated
+    private long lastDelegatedProbeId;
 
     /// A pending probe on behalf of another watcher.
-    private record Errand(Message.SecondOpinion order, Timer end) {}
+    private record Errand(Message.SecondOpinion request, Timer timeoutTimer) {}
 
-    Prober(Probe settings, int[] watched, HeartbeatMonitor monitor) {
+    Prober(Probe settings, int[] watchedShards, HeartbeatMonitor monitor) {
         super(monitor + "/prober", monitor.host());
         this.settings = settings;
         this.monitor = monitor;
-        this.watched = watched;
-        this.timers = new Timer[watched.length];
-        this.numbers = new long[watched.length];
-        this.isAnswered = new boolean[watched.length];
-        this.asked = new long[watched.length];
-        this.missed = new int[watched.length];
+        this.watchedShards = watchedShards;
+        this.timers = new Timer[watchedShards.length];
+        this.sequenceNumbers = new long[watchedShards.length];
+        this.isAnswered = new boolean[watchedShards.length];
+        this.probeSentAt = new long[watchedShards.length];
+        this.missCounts = new int[watchedShards.length];
         host().house(this);
     }
 
@@ -70,67 +70,69 @@ public class Prober extends Actor {
     /// Supplies the directory of the other watchers.
     @NonEvent
     void meet(PeerMonitorDirectory colleagues) {
-        this.colleagues = colleagues;
+        this.peerMonitors = colleagues;
     }
 
     /// Starts probing.
     public void start() {
         hasStarted = true;
         if (host().isUp()) {
-            for (int at = 0; at < watched.length; at++) {
-                askForTheFirstTime(at);
+            for (int at = 0; at < watchedShards.length; at++) {
+                sendFirstProbe(at);
             }
             settings.sampling()
                     .ifPresent(sampling -> {
-                        sampleAfter(host().phase(sampling.every()));
+                        scheduleSample(host().phase(sampling.every()));
                         int replicas =
-                                partitions.size() * (1 + sampling.replicas()) - 1 - watched.length;
+                                partitions.size() * (1 + sampling.replicas())
+                                        - 1
+                                        - watchedShards.length;
                         replicaTimers = new Timer[Math.max(0, replicas)];
-                        replicaAsked = new long[replicaTimers.length];
+                        replicaProbeSentAt = new long[replicaTimers.length];
                         for (int replica = 0; replica < replicaTimers.length; replica++) {
-                            double phase = choices().nextUniform();
-                            askReplicaAfter(
+                            double phase = random().nextUniform();
+                            scheduleReplicaProbe(
                                     replica, (long) (phase * settings.heartbeat().toNanos()));
                         }
                     });
         }
     }
 
-    private void sampleAfter(long nanos) {
+    private void scheduleSample(long nanos) {
         whileUp(nanos, Turn.TIMER.of(partition(0).id()), () -> this.sample());
     }
 
     /// Sends an extra probe to the target with the oldest response in a random sample.
     public void sample() {
         var sampling = settings.sampling().orElseThrow();
-        sampleAfter(sampling.every().toNanos());
+        scheduleSample(sampling.every().toNanos());
         // The sample may also include this shard itself and the replicas.
-        int all = watched.length + replicaAsked.length;
+        int all = watchedShards.length + replicaProbeSentAt.length;
         long oldest = Long.MAX_VALUE;
         int chosen = all;
         for (int i = 0; i < sampling.among(); i++) {
-            int drawn = choices().nextInt(all + 1);
-            if (drawn < watched.length ? isAnswered[drawn] : drawn < all) {
+            int drawn = random().nextInt(all + 1);
+            if (drawn < watchedShards.length ? isAnswered[drawn] : drawn < all) {
                 long answer =
-                        drawn < watched.length
-                                ? asked[drawn]
-                                : replicaAsked[drawn - watched.length];
+                        drawn < watchedShards.length
+                                ? probeSentAt[drawn]
+                                : replicaProbeSentAt[drawn - watchedShards.length];
                 if (answer < oldest) {
                     oldest = answer;
                     chosen = drawn;
                 }
             }
         }
-        if (chosen < watched.length) {
+        if (chosen < watchedShards.length) {
             timers[chosen].cancel();
-            ask(chosen);
+            sendProbe(chosen);
         } else if (chosen < all) {
-            replicaTimers[chosen - watched.length].cancel();
-            askReplica(chosen - watched.length);
+            replicaTimers[chosen - watchedShards.length].cancel();
+            probeReplica(chosen - watchedShards.length);
         }
     }
 
-    private void askReplicaAfter(int replica, long nanos) {
+    private void scheduleReplicaProbe(int replica, long nanos) {
         replicaTimers[replica] =
                 whileUp(
                         nanos,
@@ -140,64 +142,65 @@ public class Prober extends Actor {
 
     /// Sends the periodic probe to a replica.
     public void askReplicaAgain(int replica) {
-        askReplica(replica);
+        probeReplica(replica);
     }
 
-    private void askReplica(int replica) {
+    private void probeReplica(int replica) {
         long now = host().clock().counted();
-        replicaAsked[replica] = now;
-        colleagues.replica(replica).ifPresent(monitor::tellInPassing);
+        replicaProbeSentAt[replica] = now;
+        peerMonitors.replicaMonitor(replica).ifPresent(monitor::tellInPassing);
         long next = now + settings.heartbeat().toNanos();
-        askReplicaAfter(replica, settings.looks(host()).from(next) - now);
+        scheduleReplicaProbe(
+                replica, settings.checkSchedule(host()).firstCheckAtOrAfter(next) - now);
     }
 
-    private RandomStream choices() {
-        if (choices == null) {
-            choices = Kronos.random("helpers/" + this);
+    private RandomStream random() {
+        if (random == null) {
+            random = Kronos.random("helpers/" + this);
         }
-        return choices;
+        return random;
     }
 
-    private void askForTheFirstTime(int at) {
+    private void sendFirstProbe(int at) {
         var period = settings.heartbeat();
         long late = (host().phase(period) + partition(at).host().phase(period)) % period.toNanos();
         if (late == 0) {
-            ask(at);
+            sendProbe(at);
         } else {
-            after(at, late, () -> this.askAgain(at));
+            scheduleTimer(at, late, () -> this.askAgain(at));
         }
     }
 
     private Partition partition(int at) {
-        return partitions.get(watched[at]);
+        return partitions.get(watchedShards[at]);
     }
 
-    private void ask(int at) {
+    private void sendProbe(int at) {
         var partition = partition(at);
-        long number = ++numbers[at];
+        long number = ++sequenceNumbers[at];
         isAnswered[at] = false;
-        asked[at] = host().clock().counted();
+        probeSentAt[at] = host().clock().counted();
         long shown = host().clock().read();
         var other =
-                settings.secondOpinion() && missed[at] == settings.misses() - 1
-                        ? colleagues.another(partition.id(), choices())
+                settings.secondOpinion() && missCounts[at] == settings.misses() - 1
+                        ? peerMonitors.randomOtherMonitor(partition.id(), random())
                         : Optional.<PeerMonitor>empty();
         if (other.isPresent()) {
             long patience = 3 * settings.timeout().toNanos();
             monitor.mayBeSilentFor(partition.id(), 2 * patience);
             send(other.get(), new Message.SecondOpinion(partition.id(), this, number, shown));
-            after(at, patience, () -> this.withoutOpinion(at));
+            scheduleTimer(at, patience, () -> this.withoutOpinion(at));
             return;
         }
-        if (settings.isIrregular() && missed[at] < settings.misses()) {
-            monitor.mayBeSilentFor(partition.id(), settings.left(missed[at]));
+        if (settings.isIrregular() && missCounts[at] < settings.misses()) {
+            monitor.mayBeSilentFor(partition.id(), settings.nanosUntilSuspicion(missCounts[at]));
         }
         send(partition, new Question(partition.id(), List.of(this), number, shown));
-        colleagues.of(partition.id()).ifPresent(monitor::tellInPassing);
-        after(at, settings.timeout().toNanos(), () -> this.unanswered(at, number, shown));
+        peerMonitors.monitorFor(partition.id()).ifPresent(monitor::tellInPassing);
+        scheduleTimer(at, settings.timeout().toNanos(), () -> this.unanswered(at, number, shown));
     }
 
-    private void after(int at, long nanos, Runnable call) {
+    private void scheduleTimer(int at, long nanos, Runnable call) {
         timers[at] = whileUp(nanos, Turn.TIMER.of(partition(at).id()), call);
     }
 
@@ -206,29 +209,29 @@ public class Prober extends Actor {
     /// @param shown the clock reading when the probe was sent
     public void unanswered(int at, long number, long shown) {
         if (settings.helpers() == 0) {
-            miss(at);
+            recordMiss(at);
             return;
         }
         var partition = partition(at);
         for (var helper : helpers(at)) {
             send(helper, new Favour(partition.id(), partition, this, number, shown));
         }
-        after(at, settings.timeout().toNanos(), () -> this.unansweredByAll(at));
+        scheduleTimer(at, settings.timeout().toNanos(), () -> this.unansweredByAll(at));
     }
 
     /// Handles the timeout of the indirect probes.
     public void unansweredByAll(int at) {
-        miss(at);
+        recordMiss(at);
     }
 
     /// Handles the timeout of a second opinion, which does not count as a miss.
     public void withoutOpinion(int at) {
-        over(at);
+        finishProbe(at);
     }
 
-    private void miss(int at) {
-        missed[at]++;
-        over(at);
+    private void recordMiss(int at) {
+        missCounts[at]++;
+        finishProbe(at);
     }
 
     private List<Partition> helpers(int at) {
@@ -236,23 +239,26 @@ public class Prober extends Actor {
         others.removeIf(one -> one == partition(at) || one.host() == host());
         var chosen = new ArrayList<Partition>();
         while (chosen.size() < settings.helpers() && !others.isEmpty()) {
-            chosen.add(others.remove(choices().nextInt(others.size())));
+            chosen.add(others.remove(random().nextInt(others.size())));
         }
         return chosen;
     }
 
     /// Ends the current probe, and schedules the next.
-    private void over(int at) {
+    private void finishProbe(int at) {
         isAnswered[at] = true;
         long now = host().clock().counted();
-        long spent = settings.pace() == Pace.AFTER_ANSWER ? 0 : now - asked[at];
+        long spent = settings.pace() == Pace.AFTER_ANSWER ? 0 : now - probeSentAt[at];
         long next = now + Math.max(0, settings.heartbeat().toNanos() - spent);
-        after(at, settings.looks(host()).from(next) - now, () -> this.askAgain(at));
+        scheduleTimer(
+                at,
+                settings.checkSchedule(host()).firstCheckAtOrAfter(next) - now,
+                () -> this.askAgain(at));
     }
 
     /// Sends the next periodic probe.
     public void askAgain(int at) {
-        ask(at);
+        sendProbe(at);
     }
 
     /// Probes a shard early because its connection has closed, if the settings ask for that.
@@ -261,7 +267,10 @@ public class Prober extends Actor {
         if (settings.closed() == ClosedConnection.ASKED && isAnswered[at]) {
             timers[at].cancel();
             long now = host().clock().counted();
-            after(at, settings.looks(host()).from(now) - now, () -> this.askAgain(at));
+            scheduleTimer(
+                    at,
+                    settings.checkSchedule(host()).firstCheckAtOrAfter(now) - now,
+                    () -> this.askAgain(at));
         }
         return settings.closed() == ClosedConnection.ASKED;
     }
@@ -269,20 +278,21 @@ public class Prober extends Actor {
     /// Resets the count of missed probes.
     @NonEvent
     void beginAfresh(int at) {
-        missed[at] = 0;
+        missCounts[at] = 0;
     }
 
     @Override
     protected void handle(Message message) {
         switch (message) {
-            case Message.NumberedHeartbeat answer -> answered(answer);
-            case Message.Refused(_, var number) when errands.containsKey(number) -> fail(number);
+            case Message.NumberedHeartbeat answer -> onResponse(answer);
+            case Message.Refused(_, var number) when delegatedProbes.containsKey(number) ->
+                    failDelegatedProbe(number);
             case Message.Refused(var partition, var number) -> {
                 int at = monitor.place(partition);
-                if (number == numbers[at] && !isAnswered[at]) {
+                if (number == sequenceNumbers[at] && !isAnswered[at]) {
                     timers[at].cancel();
-                    miss(at);
-                    if (missed[at] >= settings.misses()) {
+                    recordMiss(at);
+                    if (missCounts[at] >= settings.misses()) {
                         monitor.mayBeSilentFor(partition, 0);
                     }
                 }
@@ -292,11 +302,11 @@ public class Prober extends Actor {
         }
     }
 
-    private void answered(Message.NumberedHeartbeat answer) {
-        var errand = errands.remove(answer.number());
+    private void onResponse(Message.NumberedHeartbeat answer) {
+        var errand = delegatedProbes.remove(answer.number());
         if (errand != null) {
-            errand.end().cancel();
-            var order = errand.order();
+            errand.timeoutTimer().cancel();
+            var order = errand.request();
             reply(
                     order.asker(),
                     new Message.NumberedHeartbeat(
@@ -304,10 +314,10 @@ public class Prober extends Actor {
             return;
         }
         int at = monitor.place(answer.partition());
-        if (answer.number() == numbers[at] && !isAnswered[at]) {
+        if (answer.number() == sequenceNumbers[at] && !isAnswered[at]) {
             timers[at].cancel();
-            missed[at] = 0;
-            over(at);
+            missCounts[at] = 0;
+            finishProbe(at);
             send(monitor, answer);
         }
     }
@@ -321,9 +331,9 @@ public class Prober extends Actor {
     /// Probes a shard on behalf of another watcher.
     @NonEvent
     void askFor(Message.SecondOpinion order) {
-        long number = --lastErrand; // own probes have positive numbers
+        long number = --lastDelegatedProbeId; // own probes have positive numbers
         var partition = partitions.get(order.partition().rank());
-        errands.put(
+        delegatedProbes.put(
                 number,
                 new Errand(
                         order,
@@ -337,15 +347,15 @@ public class Prober extends Actor {
 
     /// Handles the timeout of a probe on behalf of another watcher.
     public void failed(long number) {
-        fail(number);
+        failDelegatedProbe(number);
     }
 
     /// Reports the failed probe to the requester, and accuses the shard as well.
-    private void fail(long number) {
-        var errand = errands.remove(number);
+    private void failDelegatedProbe(long number) {
+        var errand = delegatedProbes.remove(number);
         if (errand != null) {
-            errand.end().cancel();
-            var order = errand.order();
+            errand.timeoutTimer().cancel();
+            var order = errand.request();
             reply(order.asker(), new Message.Refused(order.partition(), order.number()));
             monitor.mayBeSilentFor(order.partition(), 0);
         }
@@ -354,7 +364,7 @@ public class Prober extends Actor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        errands.clear();
+        delegatedProbes.clear();
     }
 
     @Override

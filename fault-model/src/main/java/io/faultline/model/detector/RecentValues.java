@@ -8,10 +8,10 @@ final class RecentValues {
 
     private final long[] values;
     private int size;
-    private int next;
+    private int nextIndex;
     private long base;
     private long sum;
-    private double squares;
+    private double sumOfSquares;
 
     /// @param most the size of the window
     RecentValues(int most) {
@@ -20,9 +20,9 @@ final class RecentValues {
 
     void clear() {
         size = 0;
-        next = 0;
+        nextIndex = 0;
         sum = 0;
-        squares = 0;
+        sumOfSquares = 0;
     }
 
     void add(long value) {
@@ -31,16 +31,16 @@ final class RecentValues {
         }
         long difference = value - base;
         if (size == values.length) {
-            long oldest = values[next];
+            long oldest = values[nextIndex];
             sum -= oldest;
-            squares -= (double) oldest * oldest;
+            sumOfSquares -= (double) oldest * oldest;
         } else {
             size++;
         }
-        values[next] = difference;
-        next = (next + 1) % values.length;
+        values[nextIndex] = difference;
+        nextIndex = (nextIndex + 1) % values.length;
         sum += difference;
-        squares += (double) difference * difference;
+        sumOfSquares += (double) difference * difference;
     }
 
     double mean() {
@@ -50,6 +50,6 @@ final class RecentValues {
     /// The population standard deviation.
     double deviation() {
         double mean = (double) sum / size;
-        return Math.sqrt(Math.max(0, squares / size - mean * mean));
+        return Math.sqrt(Math.max(0, sumOfSquares / size - mean * mean));
     }
 }

@@ -73,11 +73,11 @@ public record Session(
 
     private final class End implements Tolerance {
 
-        private final CheckSchedule relays;
+        private final CheckSchedule relaySchedule;
         private long suspicion;
 
-        private End(CheckSchedule relays) {
-            this.relays = relays;
+        private End(CheckSchedule relaySchedule) {
+            this.relaySchedule = relaySchedule;
         }
 
         @Override
@@ -87,7 +87,11 @@ public record Session(
 
         @Override
         public void heard(long now) {
-            long end = Math.floorDiv(relays.from(now) + timeout.toNanos(), tick.toNanos()) + 1;
+            long end =
+                    Math.floorDiv(
+                                    relaySchedule.firstCheckAtOrAfter(now) + timeout.toNanos(),
+                                    tick.toNanos())
+                            + 1;
             suspicion = end * tick.toNanos() - now;
         }
 

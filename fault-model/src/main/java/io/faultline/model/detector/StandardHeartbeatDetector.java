@@ -27,7 +27,7 @@ public sealed interface StandardHeartbeatDetector extends HeartbeatDetector
     }
 
     /// How long a suspicion must last before the shard is declared failed, in nanoseconds.
-    default long confirm() {
+    default long confirmationNanos() {
         return listening().confirm().toNanos();
     }
 }

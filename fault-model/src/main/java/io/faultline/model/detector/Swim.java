@@ -77,8 +77,8 @@ public record Swim(
                 Members members)
         implements FailureDetector {
 
-    private static final int MANY = 1000;
-    private static final int UNLIKELY_PERIODS = 12;
+    private static final int LARGE_GROUP_SIZE = 1000;
+    private static final int WORST_CASE_PERIODS = 12;
 
     public Swim {
         Require.positive("heartbeat", heartbeat);
@@ -95,28 +95,29 @@ public record Swim(
         }
     }
 
-    Lifeguard guard() {
+    Lifeguard effectiveLifeguard() {
         return lifeguard.orElse(Lifeguard.NONE);
     }
 
     /// Returns the suspicion timeout for a group size.
-    SuspicionTimeout suspicionTime(int members) {
-        return SuspicionTimeout.of(members, suspicion, guard().longest(), heartbeat.toNanos());
+    SuspicionTimeout suspicionTimeout(int members) {
+        return SuspicionTimeout.of(
+                members, suspicion, effectiveLifeguard().longest(), heartbeat.toNanos());
     }
 
     /// Assumes 1,000 members. A member is very unlikely to go unprobed for this many periods.
     @Override
     public Duration detection() {
         return heartbeat
-                .multipliedBy(UNLIKELY_PERIODS)
-                .plusNanos(suspicionTime(MANY).remaining(0, 0));
+                .multipliedBy(WORST_CASE_PERIODS)
+                .plusNanos(suspicionTimeout(LARGE_GROUP_SIZE).remainingNanos(0, 0));
     }
 
     @Override
     public HeartbeatListeners listenFor(
             Coordinator coordinator, Healing healing, List<Node> hosts) {
-        var group = members.of(hosts, coordinator.host());
-        GroupMember.<SwimMember>settle(
+        var group = members.buildGroup(hosts, coordinator.host());
+        GroupMember.<SwimMember>createMembers(
                 group, (self, all) -> new SwimMember(this, group, self, all));
         return listenBeside(coordinator, healing, hosts.size());
     }
@@ -133,7 +134,7 @@ public record Swim(
 
     @Override
     public void begin(Node coordinator) {
-        SwimMember.on(coordinator).begin(coordinator.phase(heartbeat()));
+        SwimMember.memberOn(coordinator).begin(coordinator.phase(heartbeat()));
     }
 
     @Override

@@ -33,22 +33,22 @@ import java.util.Optional;
 public class SwimMember extends GroupMember {
 
     private final Swim settings;
-    private final List<SwimMember> all;
-    private final SuspicionTimeout suspicionTime;
-    private final MemberStatusTable roster;
+    private final List<SwimMember> allMembers;
+    private final SuspicionTimeout suspicionTimeout;
+    private final MemberStatusTable statusTable;
     private final LocalHealth health;
     private final RandomStream random;
-    private final DisseminationQueue rumours;
+    private final DisseminationQueue pendingUpdates;
     private final Order.Rounds rounds;
     private final Suspicion[] suspicions;
-    private final Timer[] ends;
-    private final Map<Long, Errand> errands = new HashMap<>(); // never iterated
-    private final List<Hearer> hearers = new ArrayList<>();
+    private final Timer[] suspicionTimers;
+    private final Map<Long, Errand> indirectProbes = new HashMap<>(); // never iterated
+    private final List<Hearer> listeners = new ArrayList<>();
 
-    private long begun;
+    private long startedAt;
     private int incarnation;
     private int unanswered;
-    private long number;
+    private long sequenceNumber;
     private Optional<Round> round = Optional.empty();
     private Timer nextProbe;
     private Timer nextGossip;
@@ -63,40 +63,40 @@ public class SwimMember extends GroupMember {
     /// The state of the member's current probe.
     private static final class Round {
         private final int target;
-        private final long number;
-        private final boolean isPatient;
+        private final long sequenceNumber;
+        private final boolean hasExtendedTimeout;
         private boolean isAnswered;
-        private int asked;
+        private int indirectProbeCount;
         private int nacks;
 
-        /// @param isPatient whether Lifeguard has extended the deadline beyond one period
-        Round(int target, long number, boolean isPatient) {
+        /// @param hasExtendedTimeout whether Lifeguard has extended the deadline beyond one period
+        Round(int target, long sequenceNumber, boolean hasExtendedTimeout) {
             this.target = target;
-            this.number = number;
-            this.isPatient = isPatient;
+            this.sequenceNumber = sequenceNumber;
+            this.hasExtendedTimeout = hasExtendedTimeout;
         }
     }
 
     /// An indirect probe on behalf of another member.
-    private record Errand(int from, long number) {}
+    private record Errand(int requester, long sequenceNumber) {}
 
-    SwimMember(Swim settings, MemberGroup group, int self, List<SwimMember> all) {
+    SwimMember(Swim settings, MemberGroup group, int self, List<SwimMember> allMembers) {
         super(group, self);
         int members = group.size();
         this.settings = settings;
-        this.all = all;
-        this.suspicionTime = settings.suspicionTime(members);
-        this.roster = new MemberStatusTable(members);
-        this.health = new LocalHealth(settings.guard().health());
+        this.allMembers = allMembers;
+        this.suspicionTimeout = settings.suspicionTimeout(members);
+        this.statusTable = new MemberStatusTable(members);
+        this.health = new LocalHealth(settings.effectiveLifeguard().health());
         this.random = Kronos.random("swim/" + this);
-        this.rumours = new DisseminationQueue(settings.interest(), members, random);
+        this.pendingUpdates = new DisseminationQueue(settings.interest(), members, random);
         this.rounds = settings.order().new Rounds(random);
         this.suspicions = new Suspicion[members];
-        this.ends = new Timer[members];
+        this.suspicionTimers = new Timer[members];
     }
 
     /// The member on a node; the first one if there are several.
-    static SwimMember on(Node host) {
+    static SwimMember memberOn(Node host) {
         return host.resident(SwimMember.class, _ -> true);
     }
 
@@ -105,11 +105,11 @@ public class SwimMember extends GroupMember {
     /// Subscribes a listener on this node, and replays the shards that are not considered alive.
     @NonEvent
     public void tell(Hearer hearer) {
-        hearers.add(hearer);
-        for (int member = 0; member < all.size(); member++) {
-            if (roster.standing(member) != SwimStatus.ALIVE) {
+        listeners.add(hearer);
+        for (int member = 0; member < allMembers.size(); member++) {
+            if (statusTable.status(member) != SwimStatus.ALIVE) {
                 for (var partition : group.seat(member).partitions()) {
-                    hearer.told(partition, roster.standing(member));
+                    hearer.told(partition, statusTable.status(member));
                 }
             }
         }
@@ -124,74 +124,83 @@ public class SwimMember extends GroupMember {
     /// This member's status for the member that represents a shard.
     @NonEvent
     public SwimStatus standing(PartitionId partition) {
-        return roster.standing(group.of(partition));
+        return statusTable.status(group.memberOf(partition));
     }
 
     // Probing.
 
     @Override
-    void takePart(long late) {
-        begun = host().clock().counted() + late;
-        nextProbe = after(late, () -> this.probe());
+    void runProtocol(long late) {
+        startedAt = host().clock().counted() + late;
+        nextProbe = scheduleAfter(late, () -> this.probe());
         scheduleSync(late);
     }
 
-    private Timer after(long nanos, Runnable call) {
-        return whileUp(nanos, Turn.TIMER.of(about(self)), call);
+    private Timer scheduleAfter(long nanos, Runnable call) {
+        return whileUp(nanos, Turn.TIMER.of(shardTagFor(self)), call);
     }
 
     /// Concludes the previous probe, and sends the next.
     public void probe() {
-        round.ifPresent(this::conclude);
+        round.ifPresent(this::concludeProbe);
         round = Optional.empty();
-        nextProbe = after(health.scaled(settings.heartbeat().toNanos()), () -> this.probe());
-        int target = rounds.next(roster, self);
+        nextProbe =
+                scheduleAfter(
+                        health.scaleTimeout(settings.heartbeat().toNanos()), () -> this.probe());
+        int target = rounds.next(statusTable, self);
         if (target >= 0) {
-            long asked = ++number;
+            long asked = ++sequenceNumber;
             round = Optional.of(new Round(target, asked, health.score() > 0));
             ping(target, asked);
             long patience = settings.timeout().toNanos();
-            timer(patience, Turn.TIMER.of(about(self)), () -> this.unanswered(asked));
+            timer(patience, Turn.TIMER.of(shardTagFor(self)), () -> this.unanswered(asked));
         }
     }
 
     private void ping(int target, long number) {
         boolean isWarned =
-                settings.guard().buddy() && roster.standing(target) == SwimStatus.SUSPECTED;
+                settings.effectiveLifeguard().buddy()
+                        && statusTable.status(target) == SwimStatus.SUSPECTED;
         var warning =
                 isWarned
                         ? Optional.of(
                                 new MembershipUpdate(
                                         target,
                                         SwimStatus.SUSPECTED,
-                                        roster.incarnation(target),
+                                        statusTable.incarnation(target),
                                         self))
                         : Optional.<MembershipUpdate>empty();
-        var words = rumours.next(settings.words(), warning);
-        send(all.get(target), new SwimMessage.Ping(about(target), self, number, words));
+        var words = pendingUpdates.selectUpdates(settings.words(), warning);
+        send(
+                allMembers.get(target),
+                new SwimMessage.Ping(shardTagFor(target), self, number, words));
     }
 
-    private List<MembershipUpdate> words() {
-        return rumours.next(settings.words(), Optional.empty());
+    private List<MembershipUpdate> piggybackedUpdates() {
+        return pendingUpdates.selectUpdates(settings.words(), Optional.empty());
     }
 
     /// Sends indirect probes after the direct one has timed out.
     public void unanswered(long number) {
-        round.filter(own -> own.number == number && !own.isAnswered)
+        round.filter(own -> own.sequenceNumber == number && !own.isAnswered)
                 .ifPresent(own -> {
-                    for (int helper : choose(settings.helpers(), own.target)) {
-                        own.asked++;
+                    for (int helper : sampleMembers(settings.helpers(), own.target)) {
+                        own.indirectProbeCount++;
                         send(
-                                all.get(helper),
+                                allMembers.get(helper),
                                 new SwimMessage.PingRequest(
-                                        about(own.target), own.target, self, number, words()));
+                                        shardTagFor(own.target),
+                                        own.target,
+                                        self,
+                                        number,
+                                        piggybackedUpdates()));
                     }
                 });
     }
 
     /// Samples up to `count` other members, excluding one.
-    private List<Integer> choose(int count, int except) {
-        var others = roster.others(self);
+    private List<Integer> sampleMembers(int count, int except) {
+        var others = statusTable.otherLiveMembers(self);
         int left = others.length;
         var chosen = new ArrayList<Integer>();
         while (chosen.size() < count && left > 0) {
@@ -206,21 +215,21 @@ public class SwimMember extends GroupMember {
     }
 
     /// Suspects a target that has not responded. Missing nacks worsen the local health score.
-    private void conclude(Round over) {
+    private void concludeProbe(Round over) {
         if (over.isAnswered) {
             return;
         }
         unanswered++;
-        if (over.asked == 0 || settings.guard().health() == 1) {
-            health.suffer(1);
+        if (over.indirectProbeCount == 0 || settings.effectiveLifeguard().health() == 1) {
+            health.adjustScore(1);
         } else {
-            health.suffer(over.asked - over.nacks);
+            health.adjustScore(over.indirectProbeCount - over.nacks);
         }
         int target = over.target;
-        if (roster.standing(target) != SwimStatus.DEAD) {
-            hear(
+        if (statusTable.status(target) != SwimStatus.DEAD) {
+            applyUpdate(
                     new MembershipUpdate(
-                            target, SwimStatus.SUSPECTED, roster.incarnation(target), self));
+                            target, SwimStatus.SUSPECTED, statusTable.incarnation(target), self));
         }
     }
 
@@ -231,20 +240,22 @@ public class SwimMember extends GroupMember {
         if (!(message instanceof SwimMessage said)) {
             throw new IllegalArgumentException(this + " does not expect " + message);
         }
-        said.words().forEach(this::hear);
+        said.words().forEach(this::applyUpdate);
         switch (said) {
             case SwimMessage.Ping(_, var from, var asked, _) ->
-                    send(all.get(from), new SwimMessage.Ack(about(self), asked, words()));
+                    send(
+                            allMembers.get(from),
+                            new SwimMessage.Ack(shardTagFor(self), asked, piggybackedUpdates()));
             case SwimMessage.PingRequest(_, var target, var from, var asked, _) -> {
-                long own = ++number;
-                errands.put(own, new Errand(from, asked));
+                long own = ++sequenceNumber;
+                indirectProbes.put(own, new Errand(from, asked));
                 ping(target, own);
                 long patience = settings.timeout().toNanos();
-                timer(patience, Turn.TIMER.of(about(self)), () -> this.inVain(own));
+                timer(patience, Turn.TIMER.of(shardTagFor(self)), () -> this.inVain(own));
             }
-            case SwimMessage.Ack(var partition, var asked, _) -> answered(partition, asked);
+            case SwimMessage.Ack(var partition, var asked, _) -> onAck(partition, asked);
             case SwimMessage.Nack(_, var asked) ->
-                    round.filter(own -> own.number == asked).ifPresent(own -> own.nacks++);
+                    round.filter(own -> own.sequenceNumber == asked).ifPresent(own -> own.nacks++);
             case SwimMessage.Gossip _ -> {}
             case SwimMessage.Sync(_, var from, _, var isAnswer) -> {
                 if (!isAnswer) {
@@ -254,95 +265,100 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    private void answered(PartitionId partition, long asked) {
-        var errand = errands.remove(asked);
+    private void onAck(PartitionId partition, long asked) {
+        var errand = indirectProbes.remove(asked);
         if (errand != null) {
-            send(all.get(errand.from()), new SwimMessage.Ack(partition, errand.number(), words()));
+            send(
+                    allMembers.get(errand.requester()),
+                    new SwimMessage.Ack(partition, errand.sequenceNumber(), piggybackedUpdates()));
             return;
         }
-        round.filter(own -> own.number == asked && !own.isAnswered)
+        round.filter(own -> own.sequenceNumber == asked && !own.isAnswered)
                 .ifPresent(own -> {
                     own.isAnswered = true;
-                    health.suffer(-1);
-                    if (own.isPatient) {
-                        askAtNextPeriod();
+                    health.adjustScore(-1);
+                    if (own.hasExtendedTimeout) {
+                        probeAtNextPeriod();
                     }
                 });
     }
 
     /// Returns to the regular probe schedule, since the response has arrived.
-    private void askAtNextPeriod() {
+    private void probeAtNextPeriod() {
         long period = settings.heartbeat().toNanos();
-        long late = (host().clock().counted() - begun) % period;
+        long late = (host().clock().counted() - startedAt) % period;
         nextProbe.cancel();
-        nextProbe = after(period - late, () -> this.probe());
+        nextProbe = scheduleAfter(period - late, () -> this.probe());
     }
 
     /// Handles the timeout of an indirect probe; with Lifeguard, sends a nack to the requester.
     public void inVain(long own) {
-        var errand = errands.remove(own);
-        if (errand != null && settings.guard().health() > 1) {
-            send(all.get(errand.from()), new SwimMessage.Nack(about(self), errand.number()));
+        var errand = indirectProbes.remove(own);
+        if (errand != null && settings.effectiveLifeguard().health() > 1) {
+            send(
+                    allMembers.get(errand.requester()),
+                    new SwimMessage.Nack(shardTagFor(self), errand.sequenceNumber()));
         }
     }
 
-    private void hear(MembershipUpdate word) {
+    private void applyUpdate(MembershipUpdate word) {
         int member = word.member();
         if (member == self) {
-            contradict(word);
+            refute(word);
             return;
         }
-        var before = roster.standing(member);
-        if (!roster.hear(word)) {
+        var before = statusTable.status(member);
+        if (!statusTable.applyUpdate(word)) {
             if (word.standing() == SwimStatus.SUSPECTED
                     && before == SwimStatus.SUSPECTED
-                    && word.incarnation() == roster.incarnation(member)
+                    && word.incarnation() == statusTable.incarnation(member)
                     && suspicions[member].confirm(word.by())) {
-                pass(word);
-                awaitEnd(member);
+                disseminate(word);
+                scheduleSuspicionTimeout(member);
             }
             return;
         }
-        pass(word);
+        disseminate(word);
         if (word.standing() == SwimStatus.SUSPECTED) {
-            suspicions[member] = new Suspicion(suspicionTime, host().clock().counted(), word.by());
-            awaitEnd(member);
-        } else if (ends[member] != null) {
-            ends[member].cancel();
+            suspicions[member] =
+                    new Suspicion(suspicionTimeout, host().clock().counted(), word.by());
+            scheduleSuspicionTimeout(member);
+        } else if (suspicionTimers[member] != null) {
+            suspicionTimers[member].cancel();
         }
         if (word.standing() != before) {
             for (var partition : group.seat(member).partitions()) {
-                hearers.forEach(it -> it.told(partition, word.standing()));
+                listeners.forEach(it -> it.told(partition, word.standing()));
             }
         }
     }
 
-    private void contradict(MembershipUpdate word) {
+    private void refute(MembershipUpdate word) {
         if (word.standing() != SwimStatus.ALIVE && word.incarnation() >= incarnation) {
             incarnation = word.incarnation() + 1;
-            health.suffer(1);
-            pass(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
+            health.adjustScore(1);
+            disseminate(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
         }
     }
 
-    private void awaitEnd(int member) {
-        if (ends[member] != null) {
-            ends[member].cancel();
+    private void scheduleSuspicionTimeout(int member) {
+        if (suspicionTimers[member] != null) {
+            suspicionTimers[member].cancel();
         }
-        long nanos = suspicions[member].remaining(host().clock().counted());
-        int suspected = roster.incarnation(member);
-        ends[member] = after(nanos, () -> this.suspicionOver(member, suspected));
+        long nanos = suspicions[member].remainingNanos(host().clock().counted());
+        int suspected = statusTable.incarnation(member);
+        suspicionTimers[member] = scheduleAfter(nanos, () -> this.suspicionOver(member, suspected));
     }
 
     /// Declares a member dead when its suspicion times out.
     public void suspicionOver(int member, int suspected) {
-        hear(new MembershipUpdate(member, SwimStatus.DEAD, suspected, self));
+        applyUpdate(new MembershipUpdate(member, SwimStatus.DEAD, suspected, self));
     }
 
     // Dissemination.
 
-    private void pass(MembershipUpdate word) {
-        rumours.add(word);
+    private void disseminate(MembershipUpdate word) {
+        pendingUpdates.add(word);
         if (!settings.gossip().isZero() && (nextGossip == null || !nextGossip.isPending())) {
             scheduleGossip();
         }
@@ -352,41 +368,45 @@ public class SwimMember extends GroupMember {
         long period = settings.gossip().toNanos();
         long late =
                 Math.floorMod(host().clock().counted() - host().phase(settings.gossip()), period);
-        nextGossip = after(period - late, () -> this.gossip());
+        nextGossip = scheduleAfter(period - late, () -> this.gossip());
     }
 
     /// Sends pending updates to random members.
     public void gossip() {
-        for (int other : choose(settings.fanOut(), self)) {
-            if (rumours.isEmpty()) {
+        for (int other : sampleMembers(settings.fanOut(), self)) {
+            if (pendingUpdates.isEmpty()) {
                 return;
             }
-            send(all.get(other), new SwimMessage.Gossip(about(other), words()));
+            send(
+                    allMembers.get(other),
+                    new SwimMessage.Gossip(shardTagFor(other), piggybackedUpdates()));
         }
-        if (!rumours.isEmpty()) {
+        if (!pendingUpdates.isEmpty()) {
             scheduleGossip();
         }
     }
 
     private void scheduleSync(long late) {
         if (!settings.sync().isZero()) {
-            after(late + settings.sync().toNanos(), () -> this.syncWithAny());
+            scheduleAfter(late + settings.sync().toNanos(), () -> this.syncWithAny());
         }
     }
 
     /// Exchanges the full state with a random member (anti-entropy).
     public void syncWithAny() {
         scheduleSync(0);
-        int other = random.nextInt(all.size() - 1);
+        int other = random.nextInt(allMembers.size() - 1);
         sync(other < self ? other : other + 1, false);
     }
 
     private void sync(int other, boolean isAnswer) {
-        var words = new ArrayList<>(roster.words(self));
+        var words = new ArrayList<>(statusTable.toUpdates(self));
         if (incarnation > 0) {
             words.add(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
         }
-        send(all.get(other), new SwimMessage.Sync(about(other), self, words, isAnswer));
+        send(
+                allMembers.get(other),
+                new SwimMessage.Sync(shardTagFor(other), self, words, isAnswer));
     }
 
     // Node lifecycle.
@@ -394,11 +414,11 @@ public class SwimMember extends GroupMember {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        roster.forget();
-        rumours.forget();
-        errands.clear();
+        statusTable.reset();
+        pendingUpdates.clear();
+        indirectProbes.clear();
         round = Optional.empty();
-        health.suffer(-settings.guard().health());
+        health.adjustScore(-settings.effectiveLifeguard().health());
         incarnation = 0;
     }
 
@@ -406,7 +426,7 @@ public class SwimMember extends GroupMember {
     @NonEvent
     public void nodeRestarted() {
         super.nodeRestarted();
-        if (hasBegun) {
+        if (hasStarted) {
             this.syncWithAny();
         }
     }

@@ -16,12 +16,12 @@ final class SwimWitness extends GroupWitness implements SwimMember.Hearer {
 
     @Override
     public void start() {
-        SwimMember.on(host()).tell(this);
+        SwimMember.memberOn(host()).tell(this);
     }
 
     @Override
     public void told(PartitionId partition, SwimStatus standing) {
-        tell(
+        reportFinding(
                 partition,
                 switch (standing) {
                     case ALIVE -> Finding.ALIVE;
@@ -32,6 +32,6 @@ final class SwimWitness extends GroupWitness implements SwimMember.Hearer {
 
     @Override
     boolean isAlive(PartitionId partition) {
-        return SwimMember.on(host()).standing(partition) == SwimStatus.ALIVE;
+        return SwimMember.memberOn(host()).standing(partition) == SwimStatus.ALIVE;
     }
 }

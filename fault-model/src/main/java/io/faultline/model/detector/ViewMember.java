@@ -52,28 +52,28 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     private static final int[] NONE = {};
 
     private final Views settings;
-    private final List<ViewMember> all;
+    private final List<ViewMember> allMembers;
     private final int self;
     private final boolean isObserver;
     private final MonitoringRings rings;
-    private final AccusationTable hearsay;
+    private final AccusationTable accusations;
     private final GossipBuffer gossip;
-    private final List<Hearer> hearers = new ArrayList<>();
+    private final List<Hearer> listeners = new ArrayList<>();
 
     private MembershipView view;
     private boolean isJoining;
     private boolean isCutOff;
-    private long note;
-    private long disabled;
-    private int[] watched = NONE;
-    private int[] missed = NONE;
+    private long noteNumber;
+    private long disabledRings;
+    private int[] watchedMembers = NONE;
+    private int[] missCounts = NONE;
     private boolean[] answered = {};
-    private long current;
-    private boolean hasAsked;
+    private long currentRound;
+    private boolean hasProbed;
     private Optional<Runnable> lie = Optional.empty();
-    private Set<Integer> covered = Set.of();
-    private Runnable coversUp = () -> {};
-    private Optional<Timer> stable = Optional.empty();
+    private Set<Integer> concealedMembers = Set.of();
+    private Runnable concealsFailure = () -> {};
+    private Optional<Timer> stabilityTimer = Optional.empty();
 
     /// A listener on the member's node for changes in its view of the group.
     public interface Hearer {
@@ -96,20 +96,20 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
             int self,
             MonitoringRings rings,
             MembershipView first,
-            List<ViewMember> all) {
+            List<ViewMember> allMembers) {
         super("view of " + host, host);
         this.settings = settings;
-        this.all = all;
+        this.allMembers = allMembers;
         this.self = self;
         this.isObserver = !first.contains(self);
         this.rings = rings;
         this.view = first;
-        this.hearsay = new AccusationTable(rings, settings.committee(), settings.cut(), first);
+        this.accusations = new AccusationTable(rings, settings.committee(), settings.cut(), first);
         this.gossip = new GossipBuffer(first.size());
     }
 
     /// Creates a member on each node, and an observer on the coordinator's node.
-    static List<ViewMember> settle(Views settings, List<Node> nodes, Node coordinator) {
+    static List<ViewMember> createMembers(Views settings, List<Node> nodes, Node coordinator) {
         var first = MembershipView.first(nodes.size());
         long seed = Kronos.random("views/rings").nextLong();
         var rings = new MonitoringRings(nodes.size() + 1, settings.rings(), seed);
@@ -134,7 +134,7 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     /// Subscribes a listener on this node.
     @NonEvent
     public void tell(Hearer hearer) {
-        hearers.add(hearer);
+        listeners.add(hearer);
     }
 
     /// The current view.
@@ -146,7 +146,7 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     /// This member's successor on the first ring; itself if there is no other.
     @NonEvent
     public int next() {
-        int next = rings.watched(0, self, view);
+        int next = rings.monitoredMember(0, self, view);
         return next < 0 ? self : next;
     }
 
@@ -159,17 +159,17 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     /// Whether a member is in the view and not accused.
     @NonEvent
     public boolean isThere(int member) {
-        return view.contains(member) && !hearsay.isAccused(member);
+        return view.contains(member) && !accusations.isAccused(member);
     }
 
     /// Whether a member that is not in the view is about to be in the next one.
     @NonEvent
     public boolean isReturning(int member) {
-        return hearsay.isJoining(member);
+        return accusations.isJoining(member);
     }
 
     private NodeId name(int member) {
-        return all.get(member).host().id();
+        return allMembers.get(member).host().id();
     }
 
     private List<NodeId> names(IntStream members) {
@@ -181,46 +181,50 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     /// Starts the protocol.
     @NonEvent
     public void begin() {
-        watch();
+        updateWatchedMembers();
         if (host().isUp() && settings.round().isPositive()) {
-            awaitRound(Math.ceilDiv(host().clock().counted(), settings.round().toNanos()));
+            scheduleRound(Math.ceilDiv(host().clock().counted(), settings.round().toNanos()));
         }
     }
 
-    private Timer after(long nanos, Runnable call) {
+    private Timer scheduleAfter(long nanos, Runnable call) {
         return whileUp(nanos, Turn.TIMER.of(new PartitionId(self)), call);
     }
 
-    private void awaitRound(long round) {
+    private void scheduleRound(long round) {
         long wait = round * settings.round().toNanos() - host().clock().counted();
-        after(Math.max(0, wait), () -> this.round(round));
+        scheduleAfter(Math.max(0, wait), () -> this.round(round));
     }
 
     /// Runs one round: accuses silent members, installs a decided view, votes, and probes again.
     public void round(long round) {
         long now = Math.max(round, host().clock().counted() / settings.round().toNanos());
-        current = now;
-        awaitRound(now + 1);
-        gossip.turn(now);
-        judge(now);
-        hearsay.decided(now, settings.finalise()).ifPresent(change -> install(view.next(change)));
-        look(now);
-        ask(now);
+        currentRound = now;
+        scheduleRound(now + 1);
+        gossip.startRound(now);
+        accuseSilentMembers(now);
+        accusations
+                .decidedChange(now, settings.finalise())
+                .ifPresent(change -> install(view.next(change)));
+        checkMajorityAndVote(now);
+        sendProbes(now);
     }
 
-    private void judge(long round) {
-        for (int i = 0; i < watched.length && hasAsked; i++) {
-            missed[i] = answered[i] ? 0 : missed[i] + 1;
-            if (missed[i] >= settings.misses() && view.contains(self) && !coversUp(watched[i])) {
-                accuse(watched[i], round);
+    private void accuseSilentMembers(long round) {
+        for (int i = 0; i < watchedMembers.length && hasProbed; i++) {
+            missCounts[i] = answered[i] ? 0 : missCounts[i] + 1;
+            if (missCounts[i] >= settings.misses()
+                    && view.contains(self)
+                    && !concealsFailure(watchedMembers[i])) {
+                accuse(watchedMembers[i], round);
             }
         }
     }
 
-    private boolean coversUp(int member) {
-        boolean covers = covered.contains(member);
+    private boolean concealsFailure(int member) {
+        boolean covers = concealedMembers.contains(member);
         if (covers) {
-            coversUp.run();
+            concealsFailure.run();
         }
         return covers;
     }
@@ -228,10 +232,11 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     private void accuse(int member, long round) {
         boolean isFirst = true;
         for (int ring = 0; ring < rings.count(); ring++) {
-            if (rings.watched(ring, self, view) != member || hearsay.isDisabled(member, ring)) {
+            if (rings.monitoredMember(ring, self, view) != member
+                    || accusations.isDisabled(member, ring)) {
                 continue;
             }
-            var standing = hearsay.accusation(member, ring);
+            var standing = accusations.accusation(member, ring);
             if (standing.isPresent()) {
                 gossip.add(standing.get(), round);
             } else {
@@ -239,7 +244,10 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
                     Kronos.observe(new MemberAccused(host().id(), name(member)));
                 }
                 isFirst = false;
-                hear(new Accusation(member, self, ring, hearsay.note(member), round), round);
+                processGossip(
+                        new Accusation(
+                                member, self, ring, accusations.latestNoteNumber(member), round),
+                        round);
             }
             if (settings.cut().isEmpty()) {
                 return;
@@ -247,19 +255,21 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
         }
     }
 
-    private void look(long round) {
-        int gone = hearsay.lost(round, settings.rebuttal()).size();
+    private void checkMajorityAndVote(long round) {
+        int gone = accusations.unrebuttedMembers(round, settings.rebuttal()).size();
         boolean isAlone = isMember() && 2 * (view.size() - gone) <= view.size();
         if (isAlone != isCutOff) {
             isCutOff = isAlone;
-            hearers.forEach(hearer -> hearer.cutOff(isAlone));
+            listeners.forEach(hearer -> hearer.cutOff(isAlone));
         }
         if (round % settings.check() == 0
                 && view.contains(self)
                 && view.committee(settings.committee()).contains(self)) {
-            var wanted = lie.map(this::lie).orElse(hearsay.wanted(round, settings.rebuttal()));
-            if (!wanted.isNone()) {
-                hear(new Vote(self, view.number(), round, wanted), round);
+            var wanted =
+                    lie.map(this::lie)
+                            .orElse(accusations.proposedChange(round, settings.rebuttal()));
+            if (!wanted.isEmpty()) {
+                processGossip(new Vote(self, view.number(), round, wanted), round);
             }
         }
     }
@@ -272,15 +282,15 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
                 List.of());
     }
 
-    private void ask(long round) {
+    private void sendProbes(long round) {
         if (!isObserver && !isMember()) {
-            gossip.add(new Join(self, note), round);
+            gossip.add(new Join(self, noteNumber), round);
         }
-        hasAsked = true;
+        hasProbed = true;
         Arrays.fill(answered, false);
-        var question = new Question(self, round, view, gossip.told());
-        for (int member : watched) {
-            send(all.get(member), question);
+        var question = new Question(self, round, view, gossip.eventsToSend());
+        for (int member : watchedMembers) {
+            send(allMembers.get(member), question);
         }
     }
 
@@ -290,63 +300,63 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     protected void handle(Message message) {
         switch (message) {
             case Question(var from, var round, var theirs, var news) -> {
-                hear(theirs, news);
-                send(all.get(from), new Answer(self, round, view, gossip.told()));
+                processGossip(theirs, news);
+                send(allMembers.get(from), new Answer(self, round, view, gossip.eventsToSend()));
             }
             case Answer(var from, var round, var theirs, var news) -> {
-                for (int i = 0; i < watched.length; i++) {
-                    answered[i] |= watched[i] == from && round == current;
+                for (int i = 0; i < watchedMembers.length; i++) {
+                    answered[i] |= watchedMembers[i] == from && round == currentRound;
                 }
-                hear(theirs, news);
+                processGossip(theirs, news);
             }
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
     }
 
-    private void hear(MembershipView theirs, List<MembershipGossip> news) {
-        if (theirs != view && theirs.isAfter(view)) {
+    private void processGossip(MembershipView theirs, List<MembershipGossip> news) {
+        if (theirs != view && theirs.supersedes(view)) {
             install(theirs);
         }
         for (var item : news) {
-            hear(item, current);
+            processGossip(item, currentRound);
         }
     }
 
-    private void hear(MembershipGossip news, long round) {
+    private void processGossip(MembershipGossip news, long round) {
         int member = news.member();
         if (news instanceof Accusation accusation && member == self) {
-            contradict(accusation, round);
+            rebut(accusation, round);
             return;
         }
-        if (news instanceof Accusation && coversUp(member)) {
+        if (news instanceof Accusation && concealsFailure(member)) {
             return;
         }
         boolean wasThere = isThere(member);
-        if (hearsay.hear(news)) {
+        if (accusations.apply(news)) {
             gossip.add(news, round);
             boolean isThere = isThere(member);
             if (isThere != wasThere) {
-                hearers.forEach(hearer -> hearer.accused(member, !isThere));
+                listeners.forEach(hearer -> hearer.accused(member, !isThere));
             }
         }
     }
 
     /// Rebuts an accusation against this member. That also disables the accuser's ring for it until
     /// the next view, up to `tolerance` rings.
-    private void contradict(Accusation said, long round) {
+    private void rebut(Accusation said, long round) {
         if (!isMember()) {
             return;
         }
-        if (said.note() < note) {
-            gossip.add(new Note(self, note, disabled), round);
+        if (said.note() < noteNumber) {
+            gossip.add(new Note(self, noteNumber, disabledRings), round);
             return;
         }
-        note = said.note() + 1;
-        if (Long.bitCount(disabled) < settings.tolerance()) {
-            disabled |= 1L << said.ring();
+        noteNumber = said.note() + 1;
+        if (Long.bitCount(disabledRings) < settings.tolerance()) {
+            disabledRings |= 1L << said.ring();
         }
         Kronos.observe(new AccusationRebutted(host().id(), name(said.by())));
-        hear(new Note(self, note, disabled), round);
+        processGossip(new Note(self, noteNumber, disabledRings), round);
     }
 
     // View changes.
@@ -356,14 +366,15 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     public void install(MembershipView next) {
         var before = view;
         view = next;
-        disabled = 0;
+        disabledRings = 0;
         if (!isJoining && before.contains(self) && !next.contains(self)) {
-            note++;
+            noteNumber++;
         }
         isJoining &=
-                next.change().joined().stream().noneMatch(it -> it.equals(new Join(self, note)));
-        hearsay.follow(next);
-        watch();
+                next.change().joined().stream()
+                        .noneMatch(it -> it.equals(new Join(self, noteNumber)));
+        accusations.installView(next);
+        updateWatchedMembers();
         Kronos.observe(
                 new ViewInstalled(
                         host().id(),
@@ -371,11 +382,12 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
                         next.size(),
                         names(next.change().left().stream().mapToInt(it -> it)),
                         names(next.change().joined().stream().mapToInt(Join::member))));
-        stable.ifPresent(Timer::cancel);
-        stable =
+        stabilityTimer.ifPresent(Timer::cancel);
+        stabilityTimer =
                 Optional.of(
-                        after(settings.stability().toNanos(), () -> this.settled(next.number())));
-        hearers.forEach(hearer -> hearer.installed(before, next, isMember()));
+                        scheduleAfter(
+                                settings.stability().toNanos(), () -> this.settled(next.number())));
+        listeners.forEach(hearer -> hearer.installed(before, next, isMember()));
     }
 
     /// Records that the view has become stable.
@@ -392,23 +404,23 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
                         left.stream().filter(view::contains).toList(),
                         joined.stream()
                                 .filter(member -> !view.contains(member))
-                                .map(member -> new Join(member, all.get(member).note))
+                                .map(member -> new Join(member, allMembers.get(member).noteNumber))
                                 .toList());
-        if (!wanted.isNone()) {
+        if (!wanted.isEmpty()) {
             install(view.next(wanted));
         }
     }
 
-    private void watch() {
-        watched =
+    private void updateWatchedMembers() {
+        watchedMembers =
                 IntStream.range(0, rings.count())
-                        .map(ring -> rings.watched(ring, self, view))
+                        .map(ring -> rings.monitoredMember(ring, self, view))
                         .filter(member -> member >= 0)
                         .distinct()
                         .toArray();
-        missed = new int[watched.length];
-        answered = new boolean[watched.length];
-        hasAsked = false;
+        missCounts = new int[watchedMembers.length];
+        answered = new boolean[watchedMembers.length];
+        hasProbed = false;
     }
 
     // Byzantine faults.
@@ -417,23 +429,23 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     @NonEvent
     public Runnable lie(int times, Runnable takesEffect) {
         lie = Optional.of(takesEffect);
-        return this::voteRightly;
+        return this::voteHonestly;
     }
 
-    private void voteRightly() {
+    private void voteHonestly() {
         lie = Optional.empty();
     }
 
     @Override
     @NonEvent
     public Runnable coverUp(Set<Integer> nodes, Runnable takesEffect) {
-        covered = nodes;
-        coversUp = takesEffect;
-        return this::coverNobody;
+        concealedMembers = nodes;
+        concealsFailure = takesEffect;
+        return this::stopConcealing;
     }
 
-    private void coverNobody() {
-        covered = Set.of();
+    private void stopConcealing() {
+        concealedMembers = Set.of();
     }
 
     // Node lifecycle.
@@ -441,15 +453,15 @@ public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        hearsay.forget();
-        gossip.forget();
+        accusations.clear();
+        gossip.clear();
     }
 
     /// A restarted member rejoins with a higher note number than it has ever used.
     @Override
     @NonEvent
     public void nodeRestarted() {
-        note = (long) host().incarnation() << Integer.SIZE;
+        noteNumber = (long) host().incarnation() << Integer.SIZE;
         isJoining = !isObserver;
         begin();
     }

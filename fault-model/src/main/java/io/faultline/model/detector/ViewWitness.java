@@ -21,7 +21,7 @@ final class ViewWitness extends GroupWitness implements ViewMember.Hearer {
         for (var partition : partitions()) {
             int there = partition.host().index();
             if (!member.isThere(there) && !member.isReturning(there)) {
-                tell(
+                reportFinding(
                         partition.id(),
                         member.view().contains(there) ? Finding.SUSPECT : Finding.CONFIRM);
             }
@@ -30,19 +30,19 @@ final class ViewWitness extends GroupWitness implements ViewMember.Hearer {
 
     @Override
     public void installed(MembershipView before, MembershipView view, boolean isMember) {
-        before.without(view).forEach(member -> tell(member, Finding.CONFIRM));
-        view.without(before).forEach(member -> tell(member, Finding.ALIVE));
+        before.membersNotIn(view).forEach(member -> reportFinding(member, Finding.CONFIRM));
+        view.membersNotIn(before).forEach(member -> reportFinding(member, Finding.ALIVE));
     }
 
     @Override
     public void accused(int member, boolean isAccused) {
-        tell(member, isAccused ? Finding.SUSPECT : Finding.ALIVE);
+        reportFinding(member, isAccused ? Finding.SUSPECT : Finding.ALIVE);
     }
 
-    private void tell(int member, Finding finding) {
+    private void reportFinding(int member, Finding finding) {
         for (var partition : partitions()) {
             if (partition.host().index() == member) {
-                tell(partition.id(), finding);
+                reportFinding(partition.id(), finding);
             }
         }
     }

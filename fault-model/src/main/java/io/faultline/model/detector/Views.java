@@ -64,7 +64,7 @@ public record Views(
                 Duration stability)
         implements FailureDetector {
 
-    private static final int MOST = 31;
+    private static final int MAX_TOLERANCE = 31;
 
     public Views {
         Require.notNegative("round", round);
@@ -75,9 +75,9 @@ public record Views(
         Require.atLeast(1, "finalise", finalise);
         Require.atLeast(1, "committee", committee);
         Require.notNegative("stability", stability);
-        if (tolerance > MOST) {
+        if (tolerance > MAX_TOLERANCE) {
             throw new IllegalArgumentException(
-                    "tolerance must be at most " + MOST + "; got " + tolerance);
+                    "tolerance must be at most " + MAX_TOLERANCE + "; got " + tolerance);
         }
         int rings = 2 * tolerance + 1;
         if (cut.filter(it -> it.high() > rings).isPresent()) {
@@ -123,7 +123,8 @@ public record Views(
     @Override
     public void install(PartContext context) {
         boolean isWatched = !context.truth().doMembersLead();
-        var members = ViewMember.settle(this, context.members(), context.coordinator().host());
+        var members =
+                ViewMember.createMembers(this, context.members(), context.coordinator().host());
         FailureDetector.super.install(context);
         // If the members elect the leader, the observer on the coordinator's node is not needed.
         context.onStart(() ->

@@ -27,6 +27,6 @@ public record ConnectionBlackhole(
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return new ConnectionTarget(this, port, node, world, effect).disturb(Verdict.Drop::new);
+        return new ConnectionTarget(this, port, node, world, effect).applyRule(Verdict.Drop::new);
     }
 }

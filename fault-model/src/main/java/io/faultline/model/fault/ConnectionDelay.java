@@ -32,7 +32,7 @@ public record ConnectionDelay(
     public Runnable strike(Node node, World world, Effect effect) {
         var random = effect.random("delay/" + node);
         return new ConnectionTarget(this, port, node, world, effect)
-                .disturb(() -> new Verdict.Delay(extra.sampleNanos(random)));
+                .applyRule(() -> new Verdict.Delay(extra.sampleNanos(random)));
     }
 
     @Override

@@ -20,17 +20,17 @@ final class ConnectionTarget {
 
     private static final int MAX_PORT = 65_535;
 
-    private final String kind;
+    private final String faultKind;
     private final Optional<Integer> port;
     private final Node node;
     private final Network network;
     private final Flows flows;
     private final Effect effect;
-    private Optional<Flow> chosen = Optional.empty();
+    private Optional<Flow> chosenFlow = Optional.empty();
     private boolean isAffected;
 
     ConnectionTarget(Fault fault, Optional<Integer> port, Node node, World world, Effect effect) {
-        this.kind = Kind.name(fault);
+        this.faultKind = Kind.name(fault);
         this.port = port;
         this.node = node;
         this.network = world.network();
@@ -50,8 +50,8 @@ final class ConnectionTarget {
     ///
     /// @return an action that stops waiting for a connection
     Runnable reset() {
-        return choose(flow -> {
-            affect(flow);
+        return chooseConnection(flow -> {
+            markAffected(flow);
             flows.reset(flow);
         });
     }
@@ -59,31 +59,31 @@ final class ConnectionTarget {
     /// Applies a rule to each segment of the connection, in both directions.
     ///
     /// @return an action that removes the rule
-    Runnable disturb(Supplier<Verdict> rule) {
-        var stopWaiting = choose(_ -> {});
-        var uninstall = network.install((Envelope envelope) -> judge(envelope, rule));
+    Runnable applyRule(Supplier<Verdict> rule) {
+        var stopWaiting = chooseConnection(_ -> {});
+        var uninstall = network.install((Envelope envelope) -> verdictFor(envelope, rule));
         return () -> {
             stopWaiting.run();
             uninstall.run();
         };
     }
 
-    private Verdict judge(Envelope envelope, Supplier<Verdict> rule) {
-        if (chosen.isEmpty() || !chosen.equals(Flow.of(envelope, node))) {
+    private Verdict verdictFor(Envelope envelope, Supplier<Verdict> rule) {
+        if (chosenFlow.isEmpty() || !chosenFlow.equals(Flow.of(envelope, node))) {
             return Verdict.PASS;
         }
         var verdict = rule.get();
         if (!verdict.equals(Verdict.PASS)) {
-            affect(chosen.orElseThrow());
+            markAffected(chosenFlow.orElseThrow());
         }
         return verdict;
     }
 
-    private Runnable choose(Consumer<Flow> action) {
+    private Runnable chooseConnection(Consumer<Flow> action) {
         Consumer<Flow> offer =
                 flow -> {
-                    if (chosen.isEmpty() && flow.uses(port)) {
-                        chosen = Optional.of(flow);
+                    if (chosenFlow.isEmpty() && flow.uses(port)) {
+                        chosenFlow = Optional.of(flow);
                         action.accept(flow);
                     }
                 };
@@ -94,11 +94,11 @@ final class ConnectionTarget {
         return flows.watch(offer);
     }
 
-    private void affect(Flow flow) {
+    private void markAffected(Flow flow) {
         if (!isAffected) {
             isAffected = true;
             effect.take();
-            flows.observeDisrupted(flow, kind);
+            flows.observeDisrupted(flow, faultKind);
         }
     }
 }

@@ -46,14 +46,14 @@ public record CoverUp(
                 .detector()
                 .map(detector -> detector.heartbeat())
                 .filter(Duration::isPositive)
-                .ifPresent(period -> speak(liars, covered, period, timers, effect));
+                .ifPresent(period -> forgeHeartbeats(liars, covered, period, timers, effect));
         return () -> {
             timers.end();
             undo.forEach(Runnable::run);
         };
     }
 
-    private static void speak(
+    private static void forgeHeartbeats(
             List<Node> liars,
             List<Partition> covered,
             Duration period,
@@ -66,7 +66,8 @@ public record CoverUp(
                 }
             }
         }
-        timers.after(period.toNanos(), () -> speak(liars, covered, period, timers, effect));
+        timers.after(
+                period.toNanos(), () -> forgeHeartbeats(liars, covered, period, timers, effect));
     }
 
     @Override

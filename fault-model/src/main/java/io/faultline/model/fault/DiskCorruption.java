@@ -21,6 +21,6 @@ public record DiskCorruption(@Setting("the nodes whose disks corrupt writes") Se
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return node.storage().damage(Defect.CORRUPTION, effect::take);
+        return node.storage().injectDefect(Defect.CORRUPTION, effect::take);
     }
 }

@@ -18,6 +18,6 @@ public record DiskError(@Setting("the nodes whose disks report errors") Selector
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return node.storage().damage(Defect.ERROR, effect::take);
+        return node.storage().injectDefect(Defect.ERROR, effect::take);
     }
 }

@@ -21,6 +21,6 @@ public record DiskFull(@Setting("the nodes whose disks are full") Selector nodes
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return node.storage().damage(Defect.FULL, effect::take);
+        return node.storage().injectDefect(Defect.FULL, effect::take);
     }
 }

@@ -22,12 +22,12 @@ non-sealed interface DomainOutage extends Fault {
     @Override
     default Runnable inject(World world, Effect effect) {
         Runnable takesEffect = effect::take;
-        var dark = dark(world);
+        var dark = affectedNodes(world);
         dark.forEach(node -> node.breakDown(takesEffect));
         return () -> dark.forEach(node -> node.repaired(takesEffect));
     }
 
-    private List<Node> dark(World world) {
+    private List<Node> affectedNodes(World world) {
         boolean sparesCoordinator = Fixed.followsMajority(world.protocol().leadership());
         return world.nodes().stream()
                 .filter(node -> !sparesCoordinator || node != world.coordinator().host())
@@ -37,7 +37,10 @@ non-sealed interface DomainOutage extends Fault {
 
     @Override
     default List<PartitionId> targets(World world, Effect effect) {
-        return dark(world).stream().flatMap(node -> node.partitions().stream()).sorted().toList();
+        return affectedNodes(world).stream()
+                .flatMap(node -> node.partitions().stream())
+                .sorted()
+                .toList();
     }
 
     @Override
@@ -46,7 +49,7 @@ non-sealed interface DomainOutage extends Fault {
     }
 
     /// Copies the names of the domains, of which there must be at least one.
-    static List<String> named(String fault, List<String> places) {
+    static List<String> requireDomainNames(String fault, List<String> places) {
         if (places.isEmpty()) {
             throw new IllegalArgumentException(fault + " must list at least one name");
         }

@@ -73,7 +73,7 @@ public final class Effect {
         if (expected.isEmpty()) {
             return nodes;
         }
-        var struck = nodes.stream().filter(expected.get()::hits).toList();
+        var struck = nodes.stream().filter(expected.get()::observeWhetherHit).toList();
         if (struck.size() < nodes.size()) {
             take();
         }

@@ -88,7 +88,7 @@ public class FaultPlan {
             var effect = new Effect(number, Kind.name(fault), allowance);
             var broken = fault.breaks(world, effect);
             if (!broken.isEmpty() && !expected.containsKey(at)) {
-                effect.expect(oracle.expect(at, broken));
+                effect.expect(oracle.registerFailure(at, broken));
                 expected.put(at, effect);
             }
         }

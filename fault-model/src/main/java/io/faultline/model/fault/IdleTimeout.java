@@ -72,7 +72,7 @@ public record IdleTimeout(
             this.node = node;
             this.flows = flows;
             this.effect = effect;
-            this.lastPacket = flows.lastPackets();
+            this.lastPacket = flows.lastPacketTimes();
         }
 
         @Override

@@ -33,7 +33,7 @@ public enum ImpactCategory {
     /// Attempts to recover shards fail.
     FAILED_RECOVERY;
 
-    private static final Map<String, Set<ImpactCategory>> KINDS =
+    private static final Map<String, Set<ImpactCategory>> IMPACTS_BY_FAULT_KIND =
             Arrays.stream(Fault.class.getPermittedSubclasses())
                     .filter(Class::isRecord)
                     .collect(Collectors.toUnmodifiableMap(Kind::name, ImpactCategory::of));
@@ -47,7 +47,7 @@ public enum ImpactCategory {
 
     /// Returns the impacts of a fault; empty for a custom fault, whose impacts are not declared.
     public static Optional<Set<ImpactCategory>> of(FaultInjected fault) {
-        return Optional.ofNullable(KINDS.get(fault.kind()));
+        return Optional.ofNullable(IMPACTS_BY_FAULT_KIND.get(fault.kind()));
     }
 
     /// Whether the fault is known to have this impact.

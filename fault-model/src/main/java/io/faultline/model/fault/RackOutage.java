@@ -15,7 +15,7 @@ public record RackOutage(@Setting("the racks that lose power") List<String> rack
         implements Fault, DomainOutage {
 
     public RackOutage {
-        racks = DomainOutage.named("rack-outage", racks);
+        racks = DomainOutage.requireDomainNames("rack-outage", racks);
     }
 
     @Override

@@ -15,7 +15,7 @@ public record RegionOutage(@Setting("the regions that lose power") List<String> 
         implements Fault, DomainOutage {
 
     public RegionOutage {
-        regions = DomainOutage.named("region-outage", regions);
+        regions = DomainOutage.requireDomainNames("region-outage", regions);
     }
 
     @Override

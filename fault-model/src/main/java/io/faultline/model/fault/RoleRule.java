@@ -19,7 +19,7 @@ public record RoleRule(
                                 + " until the program exits")
                 Optional<String> until) {
 
-    private static final int PORTS = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     public RoleRule {
         if (listensOn.isEmpty() && printed.isEmpty()) {
@@ -32,10 +32,11 @@ public record RoleRule(
                     "until requires printed, the line whose match it cancels");
         }
         listensOn
-                .filter(port -> port < 1 || port > PORTS)
+                .filter(port -> port < 1 || port > MAX_PORT)
                 .ifPresent(port -> {
                     throw new IllegalArgumentException(
-                            "listensOn must be a port from 1 to %s; got %s".formatted(PORTS, port));
+                            "listensOn must be a port from 1 to %s; got %s"
+                                    .formatted(MAX_PORT, port));
                 });
         printed.ifPresent(RegexLiteral::in);
         until.ifPresent(RegexLiteral::in);

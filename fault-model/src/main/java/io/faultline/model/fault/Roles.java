@@ -46,7 +46,7 @@ public record Roles(
     @Override
     public void install(PartContext context) {
         var cast = new Cast();
-        Kronos.onObservation(cast::see);
+        Kronos.onObservation(cast::observe);
         context.shared(RoleRegistry.class, () -> cast);
     }
 
@@ -54,7 +54,7 @@ public record Roles(
     public void replay(Trace trace, BiConsumer<Trace.Entry, RoleRegistry> reader) {
         var cast = new Cast();
         for (var entry : trace.only(ProgramObserved.class, NodeCrashed.class)) {
-            cast.see(entry);
+            cast.observe(entry);
             reader.accept(entry, cast);
         }
     }
@@ -62,13 +62,13 @@ public record Roles(
     /// Tracks from observations which programs have which roles.
     final class Cast implements RoleRegistry {
         private final Map<String, Shown> programs = new HashMap<>(); // looked up, never iterated
-        private final List<Speech> speeches =
+        private final List<Speech> outputMatchers =
                 rules.entrySet().stream().flatMap(rule -> Speech.of(rule).stream()).toList();
 
         /// The state observed of a program since it started.
         ///
-        /// @param spoken the roles whose `printed` line the program has printed
-        private record Shown(Set<Integer> ports, Set<String> spoken) {}
+        /// @param announcedRoles the roles whose `printed` line the program has printed
+        private record Shown(Set<Integer> ports, Set<String> announcedRoles) {}
 
         /// Matchers for the output lines that begin and end a role.
         private record Speech(String role, Predicate<String> begins, Predicate<String> ends) {
@@ -79,49 +79,52 @@ public record Roles(
                         .map(begin ->
                                 new Speech(
                                         role.getKey(),
-                                        RegexLiteral.meant(begin),
-                                        rule.until().map(RegexLiteral::meant).orElse(_ -> false)));
+                                        RegexLiteral.predicateFor(begin),
+                                        rule.until()
+                                                .map(RegexLiteral::predicateFor)
+                                                .orElse(_ -> false)));
             }
         }
 
-        void see(Trace.Entry entry) {
+        void observe(Trace.Entry entry) {
             switch (entry.what()) {
                 case NodeCrashed(var node) -> programs.remove(node.name());
-                case ProgramObserved program -> see(program, entry.actor());
+                case ProgramObserved program -> observe(program, entry.actor());
                 default -> {}
             }
         }
 
-        private void see(ProgramObserved program, String name) {
+        private void observe(ProgramObserved program, String name) {
             switch (program) {
                 case ProgramStarted _, ProgramExited _ -> programs.remove(name);
-                case PortOpened(var port) -> shown(name).ports.add(port);
-                case PortClosed(var port) -> shown(name).ports.remove(port);
-                case Printed(var line, _) -> speeches.forEach(it -> hear(line, it, name));
+                case PortOpened(var port) -> stateOf(name).ports.add(port);
+                case PortClosed(var port) -> stateOf(name).ports.remove(port);
+                case Printed(var line, _) ->
+                        outputMatchers.forEach(it -> matchOutputLine(line, it, name));
                 default -> {}
             }
         }
 
-        private void hear(String line, Speech speech, String name) {
+        private void matchOutputLine(String line, Speech speech, String name) {
             if (speech.begins.test(line)) {
-                shown(name).spoken.add(speech.role);
+                stateOf(name).announcedRoles.add(speech.role);
             } else if (speech.ends.test(line)) {
-                shown(name).spoken.remove(speech.role);
+                stateOf(name).announcedRoles.remove(speech.role);
             }
         }
 
-        private Shown shown(String program) {
+        private Shown stateOf(String program) {
             return programs.computeIfAbsent(
                     program, _ -> new Shown(new HashSet<>(), new HashSet<>()));
         }
 
         @Override
-        public boolean isPlayed(String role, String program) {
+        public boolean hasRole(String role, String program) {
             var rule = rules.get(role);
             var shown = programs.get(program);
             return shown != null
                     && rule.listensOn().map(shown.ports::contains).orElse(true)
-                    && (rule.printed().isEmpty() || shown.spoken.contains(role));
+                    && (rule.printed().isEmpty() || shown.announcedRoles.contains(role));
         }
     }
 }

@@ -17,19 +17,19 @@ public record SlowDisk(
                 double factor)
         implements Fault, NodeFault {
 
-    private static final double MOST = 1_000_000;
+    private static final double MAX_FACTOR = 1_000_000;
 
     public SlowDisk {
         nodes.neededBy("slow-disk");
-        if (!(factor > 1) || factor > MOST) {
+        if (!(factor > 1) || factor > MAX_FACTOR) {
             throw new IllegalArgumentException(
                     "factor must be greater than 1 and at most %s; got %s"
-                            .formatted((long) MOST, factor));
+                            .formatted((long) MAX_FACTOR, factor));
         }
     }
 
     @Override
     public Runnable strike(Node node, World world, Effect effect) {
-        return node.storage().slow(factor, effect::take);
+        return node.storage().slowDown(factor, effect::take);
     }
 }

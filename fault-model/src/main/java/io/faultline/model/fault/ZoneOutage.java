@@ -15,7 +15,7 @@ public record ZoneOutage(@Setting("the zones that lose power") List<String> zone
         implements Fault, DomainOutage {
 
     public ZoneOutage {
-        zones = DomainOutage.named("zone-outage", zones);
+        zones = DomainOutage.requireDomainNames("zone-outage", zones);
     }
 
     @Override

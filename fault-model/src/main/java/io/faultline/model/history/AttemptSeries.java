@@ -18,13 +18,13 @@ public final class AttemptSeries implements Serializable {
     private static final int ENDED = 1;
     private static final int OUTCOME = 2;
     private static final int LATE_RESPONSE = 3;
-    private static final int FIELDS = 4;
+    private static final int FIELDS_PER_ATTEMPT = 4;
     private static final long DISCARDED = -1;
     private static final List<Outcome> OUTCOMES = List.of(Outcome.values());
 
     private final String from;
     private final String to;
-    private long[] fields = new long[FIELDS];
+    private long[] fields = new long[FIELDS_PER_ATTEMPT];
     private int size;
 
     /// How an attempt ended.
@@ -41,11 +41,11 @@ public final class AttemptSeries implements Serializable {
 
     /// One attempt, with its times in nanoseconds.
     ///
-    /// @param lateResponse when a response to an abandoned attempt arrived
-    public record Attempt(long sent, long ended, Outcome outcome, OptionalLong lateResponse) {
+    /// @param lateResponseAt when a response to an abandoned attempt arrived
+    public record Attempt(long sentAt, long endedAt, Outcome outcome, OptionalLong lateResponseAt) {
 
         public long latency() {
-            return ended - sent;
+            return endedAt - sentAt;
         }
     }
 
@@ -68,8 +68,8 @@ public final class AttemptSeries implements Serializable {
             fields = Arrays.copyOf(fields, 2 * size);
         }
         fields[size + SENT] = sent;
-        size += FIELDS;
-        return size - FIELDS;
+        size += FIELDS_PER_ATTEMPT;
+        return size - FIELDS_PER_ATTEMPT;
     }
 
     public void end(int position, long time, Outcome outcome) {
@@ -77,7 +77,7 @@ public final class AttemptSeries implements Serializable {
         fields[position + OUTCOME] = outcome.ordinal();
     }
 
-    public void respondLate(int position, long time) {
+    public void recordLateResponse(int position, long time) {
         fields[position + LATE_RESPONSE] = time;
     }
 
@@ -88,7 +88,7 @@ public final class AttemptSeries implements Serializable {
 
     /// @param end when the run ended, which ends the pending attempts
     public Stream<Attempt> attempts(long end) {
-        return IntStream.iterate(0, it -> it < size, it -> it + FIELDS)
+        return IntStream.iterate(0, it -> it < size, it -> it + FIELDS_PER_ATTEMPT)
                 .filter(it -> fields[it + OUTCOME] != DISCARDED)
                 .mapToObj(it -> attempt(it, end));
     }

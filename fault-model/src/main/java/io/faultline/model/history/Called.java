@@ -19,10 +19,10 @@ public record Called(int call, String object, Operation operation, List<String> 
 
     public Called {
         values = List.copyOf(values);
-        if (values.size() != operation.takes()) {
+        if (values.size() != operation.argumentCount()) {
             throw new IllegalArgumentException(
                     "%s takes %s values, but was given %s"
-                            .formatted(Kind.name(operation), operation.takes(), values));
+                            .formatted(Kind.name(operation), operation.argumentCount(), values));
         }
     }
 

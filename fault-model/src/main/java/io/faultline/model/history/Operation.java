@@ -37,15 +37,15 @@ public enum Operation {
     /// for each read.
     TRANSACTION(1);
 
-    private final int takes;
+    private final int argumentCount;
 
-    Operation(int takes) {
-        this.takes = takes;
+    Operation(int argumentCount) {
+        this.argumentCount = argumentCount;
     }
 
     /// The number of arguments.
-    int takes() {
-        return takes;
+    int argumentCount() {
+        return argumentCount;
     }
 
     /// Whether the invocation identifies the element concerned; otherwise the result does.

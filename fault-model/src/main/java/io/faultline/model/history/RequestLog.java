@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class RequestLog {
 
     /// Later transactions are dropped, to bound the memory of a long run.
-    private static final int MOST_STATEMENTS = 100_000;
+    private static final int MAX_STATEMENTS = 100_000;
 
     private final List<RequestAttempt> attempts = new ArrayList<>();
 
@@ -28,7 +28,7 @@ public final class RequestLog {
     private final Map<List<String>, Integer> pending = new HashMap<>();
 
     private final List<SqlTransaction> transactions = new ArrayList<>();
-    private int statements;
+    private int statementCount;
     private boolean defersWrites;
     private boolean recordsTransactions;
 
@@ -64,13 +64,13 @@ public final class RequestLog {
     }
 
     public boolean recordsTransactions() {
-        return recordsTransactions && statements < MOST_STATEMENTS;
+        return recordsTransactions && statementCount < MAX_STATEMENTS;
     }
 
     public void add(SqlTransaction transaction) {
         if (recordsTransactions()) {
             transactions.add(transaction);
-            statements += transaction.statements().size();
+            statementCount += transaction.statements().size();
         }
     }
 

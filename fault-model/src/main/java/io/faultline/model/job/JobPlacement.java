@@ -19,44 +19,44 @@ final class JobPlacement {
 
     private final Jobs settings;
     private final List<PartitionId> partitions;
-    private final Map<Job, PartitionId> places = new HashMap<>(); // looked up, never iterated
+    private final Map<Job, PartitionId> assignments = new HashMap<>(); // looked up, never iterated
     private final Map<PartitionId, Long> freeAt = new HashMap<>(); // looked up, never iterated
 
     JobPlacement(Jobs settings, List<PartitionId> partitions) {
         this.settings = settings;
         this.partitions = partitions;
-        settings.list().forEach(job -> places.put(job, job.on()));
+        settings.list().forEach(job -> assignments.put(job, job.on()));
     }
 
     /// The jobs assigned to a shard, heaviest first.
-    List<Job> of(PartitionId partition) {
+    List<Job> jobsOn(PartitionId partition) {
         return settings.list().stream()
-                .filter(job -> partition.equals(places.get(job)))
+                .filter(job -> partition.equals(assignments.get(job)))
                 .sorted(Comparator.comparing(Job::load).reversed())
                 .toList();
     }
 
     /// The shard to which a job is assigned, if any.
-    Optional<PartitionId> placeOf(Job job) {
-        return Optional.ofNullable(places.get(job));
+    Optional<PartitionId> shardOf(Job job) {
+        return Optional.ofNullable(assignments.get(job));
     }
 
     /// Assigns jobs to healthy shards, heaviest first, taking earlier assignments into account.
     ///
     /// @return the new shard of each job that could be placed
-    SequencedMap<Job, PartitionId> spread(
+    SequencedMap<Job, PartitionId> assign(
             Collection<Job> jobs, Predicate<PartitionId> healthy, long now) {
-        jobs.forEach(places::remove);
+        jobs.forEach(assignments::remove);
         var found = new LinkedHashMap<Job, PartitionId>();
         var heaviestFirst =
                 jobs.stream().sorted(Comparator.comparing(Job::load).reversed()).toList();
         for (var job : heaviestFirst) {
             partitions.stream()
                     .filter(healthy)
-                    .filter(partition -> settings.suits(job, partition))
-                    .min(order(now))
+                    .filter(partition -> settings.hasEquipment(job, partition))
+                    .min(shardPreference(now))
                     .ifPresent(partition -> {
-                        places.put(job, partition);
+                        assignments.put(job, partition);
                         freeAt.put(partition, freeAt(partition, now) + settings.start().toNanos());
                         found.put(job, partition);
                     });
@@ -64,7 +64,7 @@ final class JobPlacement {
         return found;
     }
 
-    private Comparator<PartitionId> order(long now) {
+    private Comparator<PartitionId> shardPreference(long now) {
         return switch (settings.to()) {
             case LEAST_LOADED -> {
                 var loads = loads();
@@ -81,7 +81,7 @@ final class JobPlacement {
     private Map<PartitionId, Integer> loads() {
         var loads = new TreeMap<PartitionId, Integer>();
         for (var job : settings.list()) {
-            placeOf(job).ifPresent(place -> loads.merge(place, job.load(), Integer::sum));
+            shardOf(job).ifPresent(place -> loads.merge(place, job.load(), Integer::sum));
         }
         return loads;
     }

@@ -46,7 +46,7 @@ public record Jobs(
     }
 
     /// Whether a shard has the equipment that a job requires.
-    boolean suits(Job job, PartitionId partition) {
+    boolean hasEquipment(Job job, PartitionId partition) {
         return job.needs()
                 .map(need -> equipment.getOrDefault(partition, List.of()).contains(need))
                 .orElse(true);
@@ -60,7 +60,7 @@ public record Jobs(
                         new Scheduler(coordinator.host(), this, context.topology().partitionIds()));
         coordinator.subscribe(scheduler);
         context.onMeeting(partitions ->
-                scheduler.meet(
+                scheduler.setRunners(
                         partitions.stream()
                                 .map(each ->
                                         context.house(

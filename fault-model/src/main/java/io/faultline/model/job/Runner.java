@@ -63,10 +63,10 @@ public class Runner extends Actor {
         host().work(
                         settings.start().toNanos(),
                         Turn.DELIVERY.of(partition),
-                        whileUp(this::started));
+                        whileUp(this::onJobStarted));
     }
 
-    private void started() {
+    private void onJobStarted() {
         var job = toBeStarted.remove();
         running.add(job);
         Kronos.observe(new JobStarted(job, partition));

@@ -30,7 +30,7 @@ public class Scheduler extends Actor implements StatusListener {
 
     private final JobPlacement plan;
     private final Set<PartitionId> unhealthy = new HashSet<>(); // asked for members
-    private final List<Job> stranded = new ArrayList<>();
+    private final List<Job> unplacedJobs = new ArrayList<>();
     private final Jobs settings;
     private List<Runner> runners = List.of();
 
@@ -41,14 +41,14 @@ public class Scheduler extends Actor implements StatusListener {
     }
 
     /// Sets the job runners, in rank order.
-    void meet(List<Runner> runners) {
+    void setRunners(List<Runner> runners) {
         this.runners = List.copyOf(runners);
     }
 
     @Override
     protected void handle(Message message) {
         if (message instanceof JobMessage.Ask(var partition)) {
-            plan.of(partition).forEach(job -> start(job, partition));
+            plan.jobsOn(partition).forEach(job -> start(job, partition));
         } else {
             super.handle(message);
         }
@@ -67,36 +67,36 @@ public class Scheduler extends Actor implements StatusListener {
         if (change.to() == PartitionStatus.HEALTHY) {
             unhealthy.remove(partition);
             if (change.from() == PartitionStatus.FAILED) {
-                returned(partition);
+                onShardReturned(partition);
             }
         } else {
             unhealthy.add(partition);
             if (change.to() == PartitionStatus.FAILED) {
-                spread(plan.of(partition));
+                assign(plan.jobsOn(partition));
             }
         }
     }
 
-    private void returned(PartitionId partition) {
+    private void onShardReturned(PartitionId partition) {
         for (var job : settings.list()) {
-            if (!plan.placeOf(job).filter(partition::equals).isPresent()) {
+            if (!plan.shardOf(job).filter(partition::equals).isPresent()) {
                 send(runners.get(partition.rank()), new JobMessage.Stop(partition, job.name()));
             }
         }
-        var waiting = List.copyOf(stranded);
-        stranded.clear();
-        spread(waiting);
+        var waiting = List.copyOf(unplacedJobs);
+        unplacedJobs.clear();
+        assign(waiting);
     }
 
-    private void spread(List<Job> jobs) {
-        var found = plan.spread(jobs, it -> !unhealthy.contains(it), Kronos.currentTime());
+    private void assign(List<Job> jobs) {
+        var found = plan.assign(jobs, it -> !unhealthy.contains(it), Kronos.currentTime());
         found.forEach((job, to) -> {
             Kronos.observe(new JobMoved(job.name(), to));
             start(job, to);
         });
         for (var job : jobs) {
             if (!found.containsKey(job)) {
-                stranded.add(job);
+                unplacedJobs.add(job);
                 Kronos.observe(new JobStranded(job.name()));
             }
         }
@@ -106,7 +106,7 @@ public class Scheduler extends Actor implements StatusListener {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        settings.list().forEach(job -> plan.placeOf(job).ifPresent(place -> start(job, place)));
+        settings.list().forEach(job -> plan.shardOf(job).ifPresent(place -> start(job, place)));
     }
 
     @Override

@@ -36,21 +36,21 @@ import java.util.stream.Collectors;
 @Entity
 abstract class Candidate extends Actor {
 
-    private final ElectionGroup council;
+    private final ElectionGroup group;
     private final PartitionId rank;
 
     private Optional<Reign> reign = Optional.empty();
     private Optional<LeaderFollowed> followed = Optional.empty();
-    private Optional<Coordinator> commander = Optional.empty();
-    private boolean hasCopy;
+    private Optional<Coordinator> followedCoordinator = Optional.empty();
+    private boolean hasStateCopy;
 
     /// The state of one term as leader.
     private static final class Reign {
         final long term;
         final long since = Kronos.currentTime();
         final Coordinator controller;
-        final Set<NodeId> silent = new TreeSet<>();
-        Optional<Timer> patience = Optional.empty();
+        final Set<NodeId> awaitedMembers = new TreeSet<>();
+        Optional<Timer> handoverTimer = Optional.empty();
         boolean isReady;
 
         Reign(long term, Coordinator controller) {
@@ -59,11 +59,11 @@ abstract class Candidate extends Actor {
         }
     }
 
-    Candidate(Node host, ElectionGroup council) {
+    Candidate(Node host, ElectionGroup group) {
         super("member " + host, host);
-        this.council = council;
+        this.group = group;
         this.rank = new PartitionId(host.index());
-        this.hasCopy = council.handover().state() != State.REBUILT;
+        this.hasStateCopy = group.handover().state() != State.REBUILT;
     }
 
     /// Called at the start of the run.
@@ -71,8 +71,8 @@ abstract class Candidate extends Actor {
 
     // Helpers for subclasses.
 
-    final ElectionGroup council() {
-        return council;
+    final ElectionGroup group() {
+        return group;
     }
 
     final NodeId id() {
@@ -99,7 +99,7 @@ abstract class Candidate extends Actor {
     }
 
     private void sendToOthers(LeadershipMessage message) {
-        for (var other : council.members()) {
+        for (var other : group.members()) {
             if (other != this) {
                 send(other, message);
             }
@@ -120,30 +120,30 @@ abstract class Candidate extends Actor {
     /// Makes this member the leader, and begins the state handover.
     final void lead(long term) {
         Kronos.observe(new LeaderElected(id(), term));
-        var begun = new Reign(term, council.putInCharge(this));
+        var begun = new Reign(term, group.createCoordinator(this));
         reign = Optional.of(begun);
         followed = Optional.empty();
-        answerTo(begun.controller);
-        if (hasCopy) {
+        followCoordinator(begun.controller);
+        if (hasStateCopy) {
             takeOver(begun, Optional.empty());
         } else {
-            ask(begun);
+            requestState(begun);
         }
     }
 
-    private void ask(Reign begun) {
-        council.members().stream()
+    private void requestState(Reign begun) {
+        group.members().stream()
                 .filter(other -> other != this)
-                .forEach(other -> begun.silent.add(other.id()));
-        if (begun.silent.isEmpty()) {
+                .forEach(other -> begun.awaitedMembers.add(other.id()));
+        if (begun.awaitedMembers.isEmpty()) {
             takeOver(begun, Optional.of(Set.of()));
             return;
         }
         tellOthers(new StateRequest(id(), begun.term));
-        begun.patience =
+        begun.handoverTimer =
                 Optional.of(
                         timer(
-                                council.handover().answerTimeout().toNanos(),
+                                group.handover().answerTimeout().toNanos(),
                                 in(Turn.TIMER),
                                 () -> this.patienceOver(begun.term)));
     }
@@ -151,19 +151,19 @@ abstract class Candidate extends Actor {
     /// Handles the handover timeout: takes over without the members that have not responded.
     public void patienceOver(long term) {
         reign.filter(current -> current.term == term)
-                .ifPresent(current -> takeOver(current, Optional.of(silent(current))));
+                .ifPresent(current -> takeOver(current, Optional.of(unresponsiveShards(current))));
     }
 
-    private Set<PartitionId> silent(Reign current) {
-        return current.silent.stream()
-                .flatMap(member -> council.member(member).host().partitions().stream())
+    private Set<PartitionId> unresponsiveShards(Reign current) {
+        return current.awaitedMembers.stream()
+                .flatMap(member -> group.member(member).host().partitions().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void takeOver(Reign begun, Optional<Set<PartitionId>> silent) {
-        begun.patience.ifPresent(Timer::cancel);
+        begun.handoverTimer.ifPresent(Timer::cancel);
         begun.isReady = true;
-        hasCopy = council.handover().state() != State.REBUILT;
+        hasStateCopy = group.handover().state() != State.REBUILT;
         var controller = begun.controller;
         long term = begun.term;
         Kronos.after(0, in(Turn.DELIVERY), () -> controller.takeOver(term, silent));
@@ -197,7 +197,7 @@ abstract class Candidate extends Actor {
     }
 
     private void leaveOffice(Reign over) {
-        over.patience.ifPresent(Timer::cancel);
+        over.handoverTimer.ifPresent(Timer::cancel);
         over.controller.leaveOffice();
         reign = Optional.empty();
     }
@@ -209,14 +209,14 @@ abstract class Candidate extends Actor {
             followed = Optional.of(heard);
             Kronos.observe(heard);
         }
-        council.member(leader).reign.ifPresent(current -> answerTo(current.controller));
-        hasCopy = council.handover().state() != State.REBUILT;
+        group.member(leader).reign.ifPresent(current -> followCoordinator(current.controller));
+        hasStateCopy = group.handover().state() != State.REBUILT;
     }
 
-    private void answerTo(Coordinator controller) {
-        if (!commander.equals(Optional.of(controller))) {
-            commander = Optional.of(controller);
-            council.partitionsOn(host()).forEach(controller::command);
+    private void followCoordinator(Coordinator controller) {
+        if (!followedCoordinator.equals(Optional.of(controller))) {
+            followedCoordinator = Optional.of(controller);
+            group.partitionsOn(host()).forEach(controller::command);
         }
     }
 
@@ -224,19 +224,19 @@ abstract class Candidate extends Actor {
     protected final void handle(Message message) {
         switch (message) {
             case StateRequest(var leader, var term) ->
-                    tell(council.member(leader), new StateReply(id(), term));
+                    tell(group.member(leader), new StateReply(id(), term));
             case StateReply(var member, var term) ->
                     reign.filter(current -> current.term == term && !current.isReady)
-                            .filter(current -> current.silent.remove(member))
-                            .filter(current -> current.silent.isEmpty())
+                            .filter(current -> current.awaitedMembers.remove(member))
+                            .filter(current -> current.awaitedMembers.isEmpty())
                             .ifPresent(current -> takeOver(current, Optional.of(Set.of())));
-            case LeadershipMessage other -> hear(other);
+            case LeadershipMessage other -> onMessage(other);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
     }
 
     /// Handles a message of the election protocol.
-    abstract void hear(LeadershipMessage message);
+    abstract void onMessage(LeadershipMessage message);
 
     /// Discards all state that is not on disk.
     @Override
@@ -244,7 +244,7 @@ abstract class Candidate extends Actor {
     public void nodeCrashed() {
         reign.ifPresent(this::leaveOffice);
         followed = Optional.empty();
-        commander = Optional.empty();
-        hasCopy = council.handover().state() == State.DURABLE;
+        followedCoordinator = Optional.empty();
+        hasStateCopy = group.handover().state() == State.DURABLE;
     }
 }

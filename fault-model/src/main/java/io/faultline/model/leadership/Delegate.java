@@ -33,20 +33,20 @@ import java.util.TreeMap;
 final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer {
 
     private final Committee settings;
-    private final List<Delegate> all;
+    private final List<Delegate> allDelegates;
     private final SortedMap<Long, Asked> polls = new TreeMap<>();
-    private long proposed;
+    private long proposalCount;
     private Optional<Lie> lie = Optional.empty();
 
-    private record Asked(VoteTally poll, Duration later, Timer end) {}
+    private record Asked(VoteTally poll, Duration executionDelay, Timer timeoutTimer) {}
 
-    private record Lie(int times, Runnable takesEffect) {}
+    private record Lie(int times, Runnable onEffect) {}
 
-    /// @param all the delegates in member order; complete by the start of the run
-    Delegate(Node host, Committee settings, List<Delegate> all) {
+    /// @param allDelegates the delegates in member order; complete by the start of the run
+    Delegate(Node host, Committee settings, List<Delegate> allDelegates) {
         super("delegate " + host, host);
         this.settings = settings;
-        this.all = all;
+        this.allDelegates = allDelegates;
     }
 
     /// Subscribes to view changes at the start of the run.
@@ -69,7 +69,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
         if (!host().isUp()) {
             return;
         }
-        long number = ++proposed;
+        long number = ++proposalCount;
         var view = view();
         var committee = view.committee(settings.size());
         int needed = settings.quorum().needed(Math.max(1, committee.size()));
@@ -80,7 +80,9 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
                         () -> this.timeOver(number));
         polls.put(number, new Asked(new VoteTally(view.number(), committee, needed), later, end));
         for (int member : committee) {
-            send(all.get(member), new Proposal(host().id(), number, view.number(), isSound));
+            send(
+                    allDelegates.get(member),
+                    new Proposal(host().id(), number, view.number(), isSound));
         }
     }
 
@@ -94,11 +96,11 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
         if (asked == null) {
             return;
         }
-        asked.end().cancel();
+        asked.timeoutTimer().cancel();
         observe(number, asked.poll(), outcome);
         if (outcome == Outcome.APPROVED) {
             timer(
-                    asked.later().toNanos(),
+                    asked.executionDelay().toNanos(),
                     Turn.TIMER.of(rank()),
                     () -> this.act(number, asked.poll()));
         }
@@ -131,9 +133,9 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
             case Proposal(var member, var number, var view, var isSound) -> {
                 if (view == view().number()) {
                     var vote = new Ballot(host().id(), number, view, isSound == lie.isEmpty());
-                    var asker = all.get(indexOf(member.name()));
+                    var asker = allDelegates.get(indexOf(member.name()));
                     int times = lie.map(Lie::times).orElse(1);
-                    lie.ifPresent(it -> it.takesEffect().run());
+                    lie.ifPresent(it -> it.onEffect().run());
                     for (int i = 0; i < times; i++) {
                         send(asker, vote);
                     }
@@ -160,10 +162,10 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
     @NonEvent
     public Runnable lie(int times, Runnable takesEffect) {
         lie = Optional.of(new Lie(times, takesEffect));
-        return this::voteRightly;
+        return this::stopLying;
     }
 
-    private void voteRightly() {
+    private void stopLying() {
         lie = Optional.empty();
     }
 

@@ -82,8 +82,8 @@ public record Election(
     public Election {
         ineligible = List.copyOf(ineligible);
         Require.positive("heartbeat", heartbeat);
-        mustTakeTime("timeout", timeout);
-        retry.ifPresent(wait -> mustTakeTime("retry", wait));
+        requireNonZero("timeout", timeout);
+        retry.ifPresent(wait -> requireNonZero("retry", wait));
         Require.notNegative("probation", probation);
         tick.ifPresent(it -> Require.positive("tick", it));
         if (flush.isPresent() && write.max() > 0) {
@@ -97,24 +97,24 @@ public record Election(
         }
     }
 
-    private static void mustTakeTime(String name, Distribution span) {
+    private static void requireNonZero(String name, Distribution span) {
         if (span.max() <= 0) {
             throw new IllegalArgumentException(name + " must be longer than 0");
         }
     }
 
     /// How long a candidate waits for votes.
-    Distribution patience() {
+    Distribution voteTimeout() {
         return retry.orElse(timeout);
     }
 
     /// Allows for one split vote.
     @Override
-    public Duration vacancy() {
-        return Leadership.longest(timeout)
-                .plus(Leadership.longest(patience()))
-                .plus(Leadership.longest(flush.map(Flush::takes).orElse(write)).multipliedBy(2))
-                .plus(handover.longest());
+    public Duration maxLeaderlessTime() {
+        return Leadership.upperBound(timeout)
+                .plus(Leadership.upperBound(voteTimeout()))
+                .plus(Leadership.upperBound(flush.map(Flush::takes).orElse(write)).multipliedBy(2))
+                .plus(handover.maxDuration());
     }
 
     @Override

@@ -84,7 +84,7 @@ final class ElectionGroup {
     }
 
     /// Creates the coordinator of a newly elected leader.
-    Coordinator putInCharge(Candidate elected) {
+    Coordinator createCoordinator(Candidate elected) {
         return context.putInCharge(elected.host().id());
     }
 }

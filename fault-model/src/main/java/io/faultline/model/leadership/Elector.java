@@ -36,22 +36,22 @@ final class Elector extends Candidate {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Election settings;
-    private VoterState ballot = new VoterState();
-    private VoterState saved = ballot; // on the disk, if it takes its time
+    private VoterState voterState = new VoterState();
+    private VoterState persistedState = voterState; // on the disk, if it takes its time
     private int disk = 1;
     private final Optional<Journal> journal;
     private final UncommittedEntries entries;
     private final BitSet votes = new BitSet();
-    private final LastHeard answered;
+    private final LastHeard followerAcks;
 
     private Role role = Role.FOLLOWER;
-    private long heardOfLeader = NEVER;
-    private boolean hasVote = true;
+    private long leaderHeardAt = NEVER;
+    private boolean mayVote = true;
     private long onProbationSince = NEVER;
-    private Optional<Timer> election = Optional.empty();
-    private Optional<Timer> heartbeat = Optional.empty();
-    private Optional<Timer> check = Optional.empty();
-    private Optional<Timer> entry = Optional.empty();
+    private Optional<Timer> electionTimer = Optional.empty();
+    private Optional<Timer> heartbeatTimer = Optional.empty();
+    private Optional<Timer> quorumCheckTimer = Optional.empty();
+    private Optional<Timer> appendTimer = Optional.empty();
 
     private enum Role {
         FOLLOWER,
@@ -66,7 +66,7 @@ final class Elector extends Candidate {
         this.settings = settings;
         this.journal = settings.flush().map(flush -> new Journal(this + ".election", host, flush));
         this.entries = new UncommittedEntries(council.majority());
-        this.answered = new LastHeard(council.size());
+        this.followerAcks = new LastHeard(council.size());
     }
 
     /// If there is an initial leader, every member starts as if it had just heard from it.
@@ -75,24 +75,24 @@ final class Elector extends Candidate {
         if (!host().isUp()) {
             return;
         }
-        if (council().first().isEmpty()) {
-            await(settings.timeout());
-        } else if (council().isFirst(this)) {
-            ballot.stand(id());
+        if (group().first().isEmpty()) {
+            resetElectionTimer(settings.timeout());
+        } else if (group().isFirst(this)) {
+            voterState.startCandidacy(id());
             win();
         } else {
-            hearOfLeader(council().first().get(), 1);
+            onLeaderHeard(group().first().get(), 1);
         }
-        saved = ballot.copy();
+        persistedState = voterState.copy();
     }
 
     // Follower and candidate.
 
-    private void await(Distribution span) {
-        cancel(election);
+    private void resetElectionTimer(Distribution span) {
+        cancel(electionTimer);
         long drawn = span.sampleNanos(Kronos.random("election.timeout/" + host()));
-        long nanos = ticks().until(drawn, host().clock().counted());
-        election = Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.waitedEnough()));
+        long nanos = ticks().nanosUntilExpiry(drawn, host().clock().counted());
+        electionTimer = Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.waitedEnough()));
     }
 
     private TickClock ticks() {
@@ -105,43 +105,43 @@ final class Elector extends Candidate {
         if (role == Role.CANDIDATE) {
             Kronos.observe(
                     new ElectionFailed(
-                            id(), ballot.term(), votes.cardinality(), council().majority()));
+                            id(), voterState.term(), votes.cardinality(), group().majority()));
         }
-        if (!host().mayLead() || !takesPart()) {
+        if (!host().mayLead() || !canParticipate()) {
             role = Role.FOLLOWER;
-            await(settings.timeout());
+            resetElectionTimer(settings.timeout());
             return;
         }
-        await(settings.patience());
+        resetElectionTimer(settings.voteTimeout());
         if (settings.preVote()) {
             role = Role.ASKING;
-            askForVotes(ballot.term() + 1, true);
-            count(index());
+            askForVotes(voterState.term() + 1, true);
+            countVote(index());
         } else {
-            stand();
+            startElection();
         }
     }
 
-    private void stand() {
-        ballot.stand(id());
+    private void startElection() {
+        voterState.startCandidacy(id());
         role = Role.CANDIDATE;
-        long term = ballot.term();
+        long term = voterState.term();
         if (settings.overlap()) {
             askForVotes(term, false);
         }
-        write(() -> ownVoteWritten(term));
+        persistState(() -> ownVoteWritten(term));
     }
 
     /// Continues a candidacy after the member's own vote is persisted.
     private void ownVoteWritten(long term) {
-        if (role != Role.CANDIDATE || ballot.term() != term) {
+        if (role != Role.CANDIDATE || voterState.term() != term) {
             return;
         }
         if (!settings.overlap()) {
             askForVotes(term, false);
         }
         Kronos.observe(new VoteGiven(id(), id(), term));
-        count(index());
+        countVote(index());
     }
 
     private void askForVotes(long term, boolean trial) {
@@ -150,14 +150,14 @@ final class Elector extends Candidate {
         tellOthers(new VoteRequest(id(), term, trial));
     }
 
-    private void count(int voter) {
+    private void countVote(int voter) {
         votes.set(voter);
-        if (votes.cardinality() < council().majority()) {
+        if (votes.cardinality() < group().majority()) {
             return;
         }
         if (role == Role.ASKING) {
-            await(settings.patience());
-            stand();
+            resetElectionTimer(settings.voteTimeout());
+            startElection();
         } else {
             win();
         }
@@ -166,12 +166,16 @@ final class Elector extends Candidate {
     /// Persists the term and the vote; also stands for the write of a log entry.
     ///
     /// @param action runs after the write
-    private void write(Runnable action) {
+    private void persistState(Runnable action) {
         var done = whileUp(action);
         if (journal.isPresent()) {
-            var copy = ballot.copy();
+            var copy = voterState.copy();
             journal.get()
-                    .write(in(Turn.DELIVERY), () -> saved = copy, done, whileUp(this::notStored));
+                    .write(
+                            in(Turn.DELIVERY),
+                            () -> persistedState = copy,
+                            done,
+                            whileUp(this::onWriteFailed));
             return;
         }
         long nanos = settings.write().sampleNanos(Kronos.random("election.write/" + host()));
@@ -179,22 +183,22 @@ final class Elector extends Candidate {
     }
 
     /// Whether this member may vote, and its persisted vote is readable.
-    private boolean takesPart() {
-        return hasVote && journal.filter(written -> !written.isReadable()).isEmpty();
+    private boolean canParticipate() {
+        return mayVote && journal.filter(written -> !written.isReadable()).isEmpty();
     }
 
     /// Ends the probation of a restarted member once it has heard from a leader for long enough.
-    private void earnVote() {
-        if (hasVote) {
+    private void endProbationIfDue() {
+        if (mayVote) {
             return;
         }
         long now = host().clock().counted();
         onProbationSince = onProbationSince == NEVER ? now : onProbationSince;
-        hasVote = now - onProbationSince >= settings.probation().toNanos();
+        mayVote = now - onProbationSince >= settings.probation().toNanos();
     }
 
     /// Resigns after a failed write, since a member must not act on state that a crash would lose.
-    private void notStored() {
+    private void onWriteFailed() {
         resign(StepDownCause.DISK_ERROR);
     }
 
@@ -202,16 +206,16 @@ final class Elector extends Candidate {
 
     private void win() {
         role = Role.LEADER;
-        cancel(election);
-        lead(ballot.term());
-        if (ballot.term() > 1 || council().first().isEmpty()) {
-            tellOthers(new LeaderHeartbeat(id(), ballot.term()));
+        cancel(electionTimer);
+        lead(voterState.term());
+        if (voterState.term() > 1 || group().first().isEmpty()) {
+            tellOthers(new LeaderHeartbeat(id(), voterState.term()));
         }
-        heartbeat = Optional.of(nextHeartbeat());
-        answered.all(host().clock().counted());
-        checkAfter(settings.resign().map(span -> span.toNanos()).orElse(NEVER));
+        heartbeatTimer = Optional.of(nextHeartbeat());
+        followerAcks.markAllHeard(host().clock().counted());
+        scheduleQuorumCheck(settings.resign().map(span -> span.toNanos()).orElse(NEVER));
         entries.clear();
-        awaitEntry();
+        scheduleAppend();
     }
 
     private Timer nextHeartbeat() {
@@ -220,12 +224,12 @@ final class Elector extends Candidate {
 
     /// Sends the leader's periodic heartbeat.
     public void beat() {
-        tellOthers(new LeaderHeartbeat(id(), ballot.term()));
-        heartbeat = Optional.of(nextHeartbeat());
+        tellOthers(new LeaderHeartbeat(id(), voterState.term()));
+        heartbeatTimer = Optional.of(nextHeartbeat());
     }
 
-    private void awaitEntry() {
-        entry =
+    private void scheduleAppend() {
+        appendTimer =
                 settings.entries()
                         .map(rate ->
                                 whileUp(
@@ -237,103 +241,105 @@ final class Elector extends Candidate {
     /// Appends the next log entry and replicates it.
     public void append() {
         long number = entries.add();
-        long term = ballot.term();
+        long term = voterState.term();
         if (settings.overlap()) {
             tellOthers(new LogEntry(id(), term, number));
         }
-        write(() -> ownEntryStored(term, number));
-        awaitEntry();
+        persistState(() -> ownEntryStored(term, number));
+        scheduleAppend();
     }
 
     /// Continues after the leader has persisted its own copy of an entry.
     private void ownEntryStored(long term, long number) {
-        if (role != Role.LEADER || ballot.term() != term) {
+        if (role != Role.LEADER || voterState.term() != term) {
             return;
         }
         if (!settings.overlap()) {
             tellOthers(new LogEntry(id(), term, number));
         }
-        stored(number, index());
+        onEntryStored(number, index());
     }
 
-    private void stored(long number, int member) {
-        entries.stored(number, member)
+    private void onEntryStored(long number, int member) {
+        entries.recordAck(number, member)
                 .ifPresent(took ->
-                        Kronos.observe(new EntryCommitted(id(), ballot.term(), number, took)));
+                        Kronos.observe(new EntryCommitted(id(), voterState.term(), number, took)));
     }
 
-    private void checkAfter(long nanos) {
-        if (nanos != NEVER && council().majority() > 1) {
-            check = Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.checkMajority()));
+    private void scheduleQuorumCheck(long nanos) {
+        if (nanos != NEVER && group().majority() > 1) {
+            quorumCheckTimer =
+                    Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.checkMajority()));
         }
     }
 
     /// Steps down if no majority has responded for too long.
     public void checkMajority() {
         long now = host().clock().counted();
-        answered.from(index(), now);
-        long silence = answered.since(council().majority(), now);
+        followerAcks.markHeard(index(), now);
+        long silence = followerAcks.timeSinceHeardFrom(group().majority(), now);
         long left = settings.resign().orElseThrow().toNanos() - silence;
         if (left > 0) {
-            checkAfter(left);
+            scheduleQuorumCheck(left);
         } else {
-            retire(StepDownCause.NO_MAJORITY);
+            becomeFollower(StepDownCause.NO_MAJORITY);
         }
     }
 
-    private void retire(StepDownCause cause) {
+    private void becomeFollower(StepDownCause cause) {
         stopLeading();
         stepDown(cause);
         role = Role.FOLLOWER;
-        heardOfLeader = NEVER;
-        await(settings.timeout());
+        leaderHeardAt = NEVER;
+        resetElectionTimer(settings.timeout());
     }
 
     @Override
     void resign(StepDownCause cause) {
         if (role == Role.LEADER) {
-            retire(cause);
+            becomeFollower(cause);
         }
         role = Role.FOLLOWER;
     }
 
     private void stopLeading() {
-        cancel(heartbeat);
-        cancel(check);
-        cancel(entry);
+        cancel(heartbeatTimer);
+        cancel(quorumCheckTimer);
+        cancel(appendTimer);
     }
 
     // Incoming messages.
 
     @Override
-    void hear(LeadershipMessage message) {
+    void onMessage(LeadershipMessage message) {
         switch (message) {
-            case VoteRequest request -> answer(request);
-            case Vote vote -> hearVote(vote);
+            case VoteRequest request -> onVoteRequest(request);
+            case Vote vote -> onVote(vote);
             case LeaderHeartbeat(var leader, var term) -> {
-                if (term >= ballot.term()) {
-                    hearOfLeader(leader, term);
+                if (term >= voterState.term()) {
+                    onLeaderHeard(leader, term);
                 }
-                if (hasVote) {
-                    tell(council().member(leader), new LeaderAck(id(), ballot.term()));
+                if (mayVote) {
+                    tell(group().member(leader), new LeaderAck(id(), voterState.term()));
                 }
             }
             case LeaderAck(var member, var term) -> {
-                hearOfTerm(term);
-                answered.from(council().member(member).host().index(), host().clock().counted());
+                onTermSeen(term);
+                followerAcks.markHeard(
+                        group().member(member).host().index(), host().clock().counted());
             }
             case LogEntry added -> {
-                if (added.term() >= ballot.term()) {
-                    hearOfLeader(added.member(), added.term());
-                    if (takesPart()) {
+                if (added.term() >= voterState.term()) {
+                    onLeaderHeard(added.member(), added.term());
+                    if (canParticipate()) {
                         var stored = new LogAck(id(), added.term(), added.number());
-                        write(() -> tell(council().member(added.member()), stored));
+                        persistState(() -> tell(group().member(added.member()), stored));
                     }
                 }
             }
             case LogAck(var member, var term, var number) -> {
-                if (role == Role.LEADER && term == ballot.term()) {
-                    stored(number, council().member(member).host().index());
+                if (role == Role.LEADER && term == voterState.term()) {
+                    onEntryStored(number, group().member(member).host().index());
                 }
             }
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
@@ -341,85 +347,85 @@ final class Elector extends Candidate {
     }
 
     /// Becomes a follower if the term is newer.
-    private void hearOfTerm(long term) {
-        if (ballot.hear(term)) {
+    private void onTermSeen(long term) {
+        if (voterState.advanceTerm(term)) {
             if (role == Role.LEADER) {
-                retire(StepDownCause.LATER_TERM);
+                becomeFollower(StepDownCause.LATER_TERM);
             }
             role = Role.FOLLOWER;
         }
     }
 
-    private void hearOfLeader(NodeId leader, long term) {
-        hearOfTerm(term);
+    private void onLeaderHeard(NodeId leader, long term) {
+        onTermSeen(term);
         role = Role.FOLLOWER;
-        heardOfLeader = host().clock().counted();
-        earnVote();
+        leaderHeardAt = host().clock().counted();
+        endProbationIfDue();
         follow(leader, term);
-        await(settings.timeout());
+        resetElectionTimer(settings.timeout());
     }
 
-    private void answer(VoteRequest request) {
+    private void onVoteRequest(VoteRequest request) {
         long asked = request.term();
-        if (isLoyal() || !takesPart()) {
+        if (hasRecentLeader() || !canParticipate()) {
             refuse(request);
         } else if (request.trial()) {
-            tellVote(request, asked > ballot.term() && isFit(request.member()));
+            sendVote(request, asked > voterState.term() && isLogUpToDate(request.member()));
         } else {
-            hearOfTerm(asked);
-            if (asked < ballot.term()
-                    || !isFit(request.member())
-                    || !ballot.voteFor(request.member())) {
+            onTermSeen(asked);
+            if (asked < voterState.term()
+                    || !isLogUpToDate(request.member())
+                    || !voterState.voteFor(request.member())) {
                 refuse(request);
                 return;
             }
-            await(settings.timeout());
-            write(() -> voteWritten(request));
+            resetElectionTimer(settings.timeout());
+            persistState(() -> voteWritten(request));
         }
     }
 
     private void refuse(VoteRequest request) {
-        tellVote(request, false);
+        sendVote(request, false);
     }
 
-    private void tellVote(VoteRequest request, boolean granted) {
+    private void sendVote(VoteRequest request, boolean granted) {
         tell(
-                council().member(request.member()),
-                new Vote(id(), ballot.term(), request.term(), request.trial(), granted));
+                group().member(request.member()),
+                new Vote(id(), voterState.term(), request.term(), request.trial(), granted));
     }
 
     /// Sends a vote for another member after it is persisted.
     private void voteWritten(VoteRequest request) {
         Kronos.observe(new VoteGiven(id(), request.member(), request.term()));
-        tellVote(request, true);
+        sendVote(request, true);
     }
 
     /// Leader stickiness: whether this member leads, or has recently heard from a leader.
-    private boolean isLoyal() {
+    private boolean hasRecentLeader() {
         return settings.loyalty()
-                .filter(_ -> role == Role.LEADER || heardOfLeader != NEVER)
+                .filter(_ -> role == Role.LEADER || leaderHeardAt != NEVER)
                 .filter(span ->
                         role == Role.LEADER
-                                || !ticks().isOver(
+                                || !ticks().hasElapsed(
                                                 span.toNanos(),
-                                                heardOfLeader,
+                                                leaderHeardAt,
                                                 host().clock().counted()))
                 .isPresent();
     }
 
     /// Whether a candidate's log is at least as up to date as this member's.
-    private boolean isFit(NodeId candidate) {
+    private boolean isLogUpToDate(NodeId candidate) {
         return !settings.ineligible().contains(candidate) || settings.ineligible().contains(id());
     }
 
-    private void hearVote(Vote vote) {
-        hearOfTerm(vote.term());
+    private void onVote(Vote vote) {
+        onTermSeen(vote.term());
         boolean counts =
                 vote.trial()
-                        ? role == Role.ASKING && vote.asked() == ballot.term() + 1
-                        : role == Role.CANDIDATE && vote.asked() == ballot.term();
+                        ? role == Role.ASKING && vote.asked() == voterState.term() + 1
+                        : role == Role.CANDIDATE && vote.asked() == voterState.term();
         if (vote.granted() && counts) {
-            count(council().member(vote.member()).host().index());
+            countVote(group().member(vote.member()).host().index());
         }
     }
 
@@ -430,9 +436,9 @@ final class Elector extends Candidate {
     public void nodeCrashed() {
         super.nodeCrashed();
         role = Role.FOLLOWER;
-        heardOfLeader = NEVER;
+        leaderHeardAt = NEVER;
         if (journal.isPresent()) {
-            ballot = saved.copy();
+            voterState = persistedState.copy();
         }
     }
 
@@ -442,19 +448,19 @@ final class Elector extends Candidate {
     public void nodeRestarted() {
         if (disk != host().disk()) {
             disk = host().disk();
-            ballot = new VoterState();
-            saved = ballot.copy();
+            voterState = new VoterState();
+            persistedState = voterState.copy();
         }
-        hasVote = settings.probation().isZero();
+        mayVote = settings.probation().isZero();
         onProbationSince = NEVER;
-        await(settings.timeout());
+        resetElectionTimer(settings.timeout());
     }
 
     /// A member on probation is not ready: the cluster cannot spare another voter yet.
     @Override
     @NonEvent
     public boolean isReady() {
-        return hasVote;
+        return mayVote;
     }
 
     private static void cancel(Optional<Timer> timer) {

@@ -44,7 +44,7 @@ public record Fixed(
     }
 
     @Override
-    public Duration vacancy() {
+    public Duration maxLeaderlessTime() {
         return Duration.ZERO;
     }
 }

@@ -19,7 +19,7 @@ public record Handover(
                 Duration answerTimeout) {
 
     /// The longest time that a new leader may wait for the state.
-    Duration longest() {
+    Duration maxDuration() {
         return state == State.DURABLE ? Duration.ZERO : answerTimeout;
     }
 

@@ -35,18 +35,18 @@ import java.util.Optional;
 final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
 
     private final ViewOrder settings;
-    private final ViewLeaderRule choice;
+    private final ViewLeaderRule leaderRule;
     private final Optional<ProcessRegistry> registry;
 
     private boolean isCutOff;
-    private boolean isForced;
+    private boolean isBroadcastForced;
     private Optional<Timer> broadcast = Optional.empty();
-    private Optional<Timer> attempt = Optional.empty();
+    private Optional<Timer> candidacyRetryTimer = Optional.empty();
 
     Heir(Node host, ViewOrder settings, ElectionGroup council) {
         super(host, council);
         this.settings = settings;
-        this.choice = settings.choice();
+        this.leaderRule = settings.newLeaderRule();
         this.registry = settings.registry().map(ProcessRegistry::new);
     }
 
@@ -56,7 +56,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     public void start() {
         var member = ViewMember.on(host());
         member.tell(this);
-        consider(member.view(), member.isMember());
+        evaluateLeadership(member.view(), member.isMember());
         registerAll();
     }
 
@@ -79,7 +79,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
             return;
         }
         unregister(view);
-        consider(view, isMember);
+        evaluateLeadership(view, isMember);
         boolean isNew = view.change().joined().stream().anyMatch(join -> join.member() == index());
         if (isMember && isNew) {
             registerAll();
@@ -91,26 +91,29 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     public void considerAgain() {
         if (host().isUp()) {
             var member = ViewMember.on(host());
-            consider(member.view(), member.isMember());
+            evaluateLeadership(member.view(), member.isMember());
         }
     }
 
     /// Leads, follows or steps down, as the view requires.
-    private void consider(MembershipView view, boolean isMember) {
-        var first = isMember ? choice.of(view, host().clock().read()) : Optional.<Lead>empty();
-        if (isMember && first.isEmpty() && choice instanceof ViewLeaderRule.Found) {
+    private void evaluateLeadership(MembershipView view, boolean isMember) {
+        var first =
+                isMember
+                        ? leaderRule.leaderOf(view, host().clock().read())
+                        : Optional.<Lead>empty();
+        if (isMember && first.isEmpty() && leaderRule instanceof ViewLeaderRule.Found) {
             stand();
         }
         if (first.isEmpty() || first.get().member() != index()) {
             stepDown(StepDownCause.ANOTHER_LEADS);
-            first.ifPresent(it -> follow(council().members().get(it.member()).id(), it.since()));
+            first.ifPresent(it -> follow(group().members().get(it.member()).id(), it.since()));
         } else if (isCutOff || !host().mayLead()) {
             stepDown(StepDownCause.NO_MAJORITY);
         } else if (!isLeading() || leadingTerm() < first.get().since()) {
             stepDown(StepDownCause.LATER_TERM);
             lead(first.get().since());
             tellOthers(new LeaderAnnounced(id(), first.get().since()));
-            isForced = view.number() > 1;
+            isBroadcastForced = view.number() > 1;
         }
     }
 
@@ -119,52 +122,53 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     /// Sends this member's candidacy around the ring, and retries while there is no leader.
     public void stand() {
         var member = ViewMember.on(host());
-        attempt.ifPresent(Timer::cancel);
-        if (host().isUp() && member.isMember() && choice.last().isEmpty()) {
-            attempt =
+        candidacyRetryTimer.ifPresent(Timer::cancel);
+        if (host().isUp() && member.isMember() && leaderRule.lastLeader().isEmpty()) {
+            candidacyRetryTimer =
                     Optional.of(
                             whileUp(
                                     Math.max(1, settings.pause().toNanos()),
                                     in(Turn.TIMER),
                                     () -> this.stand()));
-            pass(new Candidacy(id(), member.view().number()));
+            forwardCandidacy(new Candidacy(id(), member.view().number()));
         }
     }
 
-    private void pass(Candidacy candidacy) {
-        send(council().members().get(ViewMember.on(host()).next()), candidacy);
+    private void forwardCandidacy(Candidacy candidacy) {
+        send(group().members().get(ViewMember.on(host()).next()), candidacy);
     }
 
-    private void weigh(Candidacy candidacy) {
+    private void onCandidacy(Candidacy candidacy) {
         var member = ViewMember.on(host());
-        int candidate = council().member(candidacy.member()).index();
-        if (candidacy.view() != member.view().number() || choice.last().isPresent()) {
+        int candidate = group().member(candidacy.member()).index();
+        if (candidacy.view() != member.view().number() || leaderRule.lastLeader().isPresent()) {
             return;
         }
         if (candidate < index()) {
-            pass(candidacy);
-        } else if (candidate == index() && choice instanceof ViewLeaderRule.Found found) {
-            found.lead(new Lead(index(), candidacy.view()));
+            forwardCandidacy(candidacy);
+        } else if (candidate == index() && leaderRule instanceof ViewLeaderRule.Found found) {
+            found.recordWinner(new Lead(index(), candidacy.view()));
             considerAgain();
         }
     }
 
     @Override
-    void hear(LeadershipMessage message) {
+    void onMessage(LeadershipMessage message) {
         switch (message) {
-            case Candidacy candidacy -> weigh(candidacy);
+            case Candidacy candidacy -> onCandidacy(candidacy);
             case LeaderAnnounced(var leader, var term) -> {
-                if (choice instanceof ViewLeaderRule.Found found
+                if (leaderRule instanceof ViewLeaderRule.Found found
                         && ViewMember.on(host()).view().number() >= term) {
-                    found.lead(new Lead(council().member(leader).index(), term));
+                    found.recordWinner(new Lead(group().member(leader).index(), term));
                     considerAgain();
                 }
                 // Followers know the leader from their view; now they can obey its coordinator.
-                if (!isLeading() && choice.last().filter(it -> it.since() == term).isPresent()) {
+                if (!isLeading()
+                        && leaderRule.lastLeader().filter(it -> it.since() == term).isPresent()) {
                     follow(leader, term);
                 }
             }
-            case Registration(var member, var units) -> enter(member, units);
+            case Registration(var member, var units) -> recordRegistration(member, units);
             case TopologyUpdate update -> receive(update);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
@@ -185,21 +189,21 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     @Override
     public void register(List<String> units) {
         if (host().isUp()) {
-            enter(id(), units);
+            recordRegistration(id(), units);
             var view = ViewMember.on(host()).view();
             var said = new Registration(id(), units);
-            council().members().stream()
+            group().members().stream()
                     .filter(other -> other != this && view.contains(other.index()))
                     .forEach(other -> send(other, said));
         }
     }
 
-    private void enter(NodeId member, List<String> units) {
+    private void recordRegistration(NodeId member, List<String> units) {
         registry.ifPresent(entries -> {
             entries.put(member, units);
             Kronos.observe(new ProcessRegistered(id(), member, units.size()));
-            if (choice.last().isEmpty()) {
-                choice.askAgain();
+            if (leaderRule.lastLeader().isEmpty()) {
+                leaderRule.allowReevaluation();
                 considerAgain();
             }
             broadcastIfDue();
@@ -208,18 +212,20 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
 
     private void unregister(MembershipView view) {
         registry.ifPresent(entries ->
-                entries.remove(node -> !view.contains(council().member(node).index()))
+                entries.remove(node -> !view.contains(group().member(node).index()))
                         .forEach(gone -> Kronos.observe(new ProcessUnregistered(id(), gone))));
     }
 
     private void broadcastIfDue() {
-        if (registry.isEmpty() || !isLeading() || !isForced && !registry.get().isNews()) {
+        if (registry.isEmpty()
+                || !isLeading()
+                || !isBroadcastForced && !registry.get().hasChanged()) {
             return;
         }
-        if (isForced || broadcast.filter(Timer::isPending).isEmpty()) {
+        if (isBroadcastForced || broadcast.filter(Timer::isPending).isEmpty()) {
             broadcast.ifPresent(Timer::cancel);
             long now = host().clock().counted();
-            long wait = registry.get().due(now, isForced) - now;
+            long wait = registry.get().nextBroadcastTime(now, isBroadcastForced) - now;
             broadcast = Optional.of(whileUp(wait, in(Turn.TIMER), () -> this.broadcast()));
         }
     }
@@ -227,22 +233,22 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     /// Broadcasts the registry if this member leads, and the registry changed or the leader is new.
     public void broadcast() {
         var entries = registry.orElseThrow();
-        if (!isLeading() || !isForced && !entries.isNews()) {
+        if (!isLeading() || !isBroadcastForced && !entries.hasChanged()) {
             return;
         }
-        isForced = false;
-        long number = entries.send(host().clock().counted());
+        isBroadcastForced = false;
+        long number = entries.recordBroadcast(host().clock().counted());
         Kronos.observe(new TopologyBroadcast(id(), number, entries.size()));
         var update = new TopologyUpdate(id(), number, host().clock().read(), entries.copy());
         var view = ViewMember.on(host()).view();
-        council().members().stream()
+        group().members().stream()
                 .filter(other -> other != this && view.contains(other.index()))
                 .forEach(other -> send(other, update));
     }
 
     private void receive(TopologyUpdate update) {
         registry.ifPresent(entries -> {
-            var own = entries.of(id());
+            var own = entries.unitsOf(id());
             entries.receive(
                             update.member(),
                             update.number(),
@@ -253,13 +259,13 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
                             Kronos.observe(
                                     new TopologyFlawed(
                                             id(), update.member(), update.number(), flaw)));
-            own.filter(units -> !units.equals(entries.of(id()).orElse(List.of())))
-                    .ifPresent(this::registerAnew);
+            own.filter(units -> !units.equals(entries.unitsOf(id()).orElse(List.of())))
+                    .ifPresent(this::reregister);
         });
     }
 
     /// Registers again, because the leader's broadcast lacks this node's current entry.
-    private void registerAnew(List<String> units) {
+    private void reregister(List<String> units) {
         Kronos.after(0, in(Turn.DELIVERY), () -> this.register(units));
     }
 
@@ -267,8 +273,8 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     @NonEvent
     public void nodeCrashed() {
         super.nodeCrashed();
-        registry.ifPresent(ProcessRegistry::forget);
-        isForced = false;
+        registry.ifPresent(ProcessRegistry::clear);
+        isBroadcastForced = false;
         isCutOff = false;
     }
 }

@@ -15,10 +15,10 @@ public sealed interface Leadership extends Part
 
     /// The longest time from the loss of a leader until its successor acts. A random duration
     /// counts with its maximum, or its 99.9th percentile if it is unbounded.
-    Duration vacancy();
+    Duration maxLeaderlessTime();
 
     /// The maximum of a distribution, or its 99.9th percentile if it is unbounded.
-    static Duration longest(Distribution span) {
+    static Duration upperBound(Distribution span) {
         double max = span.max();
         return Duration.ofNanos(
                 Distribution.spanOf(Double.isFinite(max) ? max : span.quantile(0.999)));

@@ -54,8 +54,8 @@ public record Lease(
     }
 
     @Override
-    public Duration vacancy() {
-        return lasts.plus(Leadership.longest(ask)).plus(handover.longest());
+    public Duration maxLeaderlessTime() {
+        return lasts.plus(Leadership.upperBound(ask)).plus(handover.maxDuration());
     }
 
     @Override

@@ -22,23 +22,23 @@ import java.util.Optional;
 @Entity
 final class LeaseStore extends Actor {
 
-    private final Duration lasts;
+    private final Duration leaseDuration;
     private Optional<NodeId> holder = Optional.empty();
     private long term;
-    private long ends;
-    private Optional<Timer> end = Optional.empty();
-    private ElectionGroup council;
+    private long expiresAt;
+    private Optional<Timer> expiryTimer = Optional.empty();
+    private ElectionGroup group;
 
-    /// @param lasts the duration of a lease, on this node's clock
-    LeaseStore(Node host, Duration lasts) {
+    /// @param leaseDuration the duration of a lease, on this node's clock
+    LeaseStore(Node host, Duration leaseDuration) {
         super("lease store", host);
-        this.lasts = lasts;
+        this.leaseDuration = leaseDuration;
     }
 
     /// Sets the members that may request the lease.
     @NonEvent
     public void meet(ElectionGroup council) {
-        this.council = council;
+        this.group = council;
     }
 
     @Override
@@ -51,17 +51,17 @@ final class LeaseStore extends Actor {
             term++;
         }
         if (holder.get().equals(member)) {
-            Kronos.observe(new LeaseGranted(member, term, lasts));
-            ends = host().clock().read() + lasts.toNanos();
-            awaitEnd();
+            Kronos.observe(new LeaseGranted(member, term, leaseDuration));
+            expiresAt = host().clock().read() + leaseDuration.toNanos();
+            scheduleExpiry();
         }
-        send(council.member(member), new LeaseAnswer(holder.get(), term, number));
+        send(group.member(member), new LeaseAnswer(holder.get(), term, number));
     }
 
-    private void awaitEnd() {
-        end.ifPresent(Timer::cancel);
-        long left = Math.max(0, ends - host().clock().read());
-        end = Optional.of(timer(left, Turn.TIMER.ofNobody(), () -> this.leaseOver()));
+    private void scheduleExpiry() {
+        expiryTimer.ifPresent(Timer::cancel);
+        long left = Math.max(0, expiresAt - host().clock().read());
+        expiryTimer = Optional.of(timer(left, Turn.TIMER.ofNobody(), () -> this.leaseOver()));
     }
 
     /// Expires a lease that was not renewed in time.
@@ -76,8 +76,8 @@ final class LeaseStore extends Actor {
     @Override
     @NonEvent
     public void clockChanged() {
-        if (end.filter(Timer::isPending).isPresent()) {
-            awaitEnd();
+        if (expiryTimer.filter(Timer::isPending).isPresent()) {
+            scheduleExpiry();
         }
     }
 }

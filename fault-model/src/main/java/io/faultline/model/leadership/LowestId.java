@@ -18,8 +18,8 @@ public record LowestId(
         implements Leadership {
 
     @Override
-    public Duration vacancy() {
-        return presence.timeout().plus(presence.heartbeat()).plus(handover.longest());
+    public Duration maxLeaderlessTime() {
+        return presence.timeout().plus(presence.heartbeat()).plus(handover.maxDuration());
     }
 
     @Override

@@ -23,18 +23,19 @@ final class ProcessRegistry {
 
     private final long tick;
     private final long cooldown;
-    private final long late;
-    private final Map<NodeId, Long> heard = new HashMap<>(); // looked up, never iterated
+    private final long maxAgeNanos;
+    private final Map<NodeId, Long> lastNumberBySender =
+            new HashMap<>(); // looked up, never iterated
 
     private SortedMap<NodeId, List<String>> entries = new TreeMap<>();
-    private SortedSet<String> sent = new TreeSet<>();
+    private SortedSet<String> lastBroadcastUnits = new TreeSet<>();
     private Optional<Long> sentAt;
-    private long number;
+    private long broadcastNumber;
 
     ProcessRegistry(Registry settings) {
         this.tick = settings.tick().toNanos();
         this.cooldown = settings.cooldown().toNanos();
-        this.late = settings.late().toNanos();
+        this.maxAgeNanos = settings.late().toNanos();
         this.sentAt =
                 settings.first() == Registry.First.AT_ONCE ? Optional.empty() : Optional.of(0L);
     }
@@ -45,7 +46,7 @@ final class ProcessRegistry {
     }
 
     /// Returns the entry of a node, if it has one.
-    Optional<List<String>> of(NodeId node) {
+    Optional<List<String>> unitsOf(NodeId node) {
         return Optional.ofNullable(entries.get(node));
     }
 
@@ -70,14 +71,14 @@ final class ProcessRegistry {
     }
 
     /// Whether the registered units have changed since the last broadcast.
-    boolean isNews() {
-        return !units().equals(sent);
+    boolean hasChanged() {
+        return !units().equals(lastBroadcastUnits);
     }
 
     /// Returns the next tick at which a broadcast may be sent.
     ///
     /// @param isForced whether to ignore the cooldown
-    long due(long now, boolean isForced) {
+    long nextBroadcastTime(long now, boolean isForced) {
         long from = isForced ? now : Math.max(now, sentAt.map(at -> at + cooldown).orElse(now));
         return Math.ceilDiv(from, tick) * tick;
     }
@@ -85,10 +86,10 @@ final class ProcessRegistry {
     /// Records that a broadcast is sent now.
     ///
     /// @return its sequence number, from 1
-    long send(long now) {
+    long recordBroadcast(long now) {
         sentAt = Optional.of(now);
-        sent = units();
-        return ++number;
+        lastBroadcastUnits = units();
+        return ++broadcastNumber;
     }
 
     /// Returns a snapshot of all entries.
@@ -102,23 +103,23 @@ final class ProcessRegistry {
     /// @return the anomaly of the broadcast, if any
     Optional<Flaw> receive(
             NodeId from, long number, long sent, SortedMap<NodeId, List<String>> all, long now) {
-        long last = heard.getOrDefault(from, 0L);
+        long last = lastNumberBySender.getOrDefault(from, 0L);
         if (number <= last) {
             return Optional.of(Flaw.REPEATED);
         }
-        heard.put(from, number);
+        lastNumberBySender.put(from, number);
         entries = new TreeMap<>(all);
-        this.sent = units();
+        this.lastBroadcastUnits = units();
         if (last > 0 && number > last + 1) {
             return Optional.of(Flaw.GAP);
         }
-        return now - sent > late ? Optional.of(Flaw.LATE) : Optional.empty();
+        return now - sent > maxAgeNanos ? Optional.of(Flaw.LATE) : Optional.empty();
     }
 
     /// Clears the registry after a crash. The broadcast counter is kept.
-    void forget() {
+    void clear() {
         entries.clear();
-        heard.clear();
-        sent.clear();
+        lastNumberBySender.clear();
+        lastBroadcastUnits.clear();
     }
 }

@@ -30,14 +30,14 @@ final class Ranked extends Candidate {
 
     private final Presence settings;
     private final Order order;
-    private final BitSet there = new BitSet();
-    private final LastHeard heard;
-    private final long[] leads;
+    private final BitSet liveMembers = new BitSet();
+    private final LastHeard lastHeard;
+    private final long[] leaderTerms;
 
-    private long latest;
+    private long highestTerm;
     private int outbids;
     private Optional<Timer> heartbeat = Optional.empty();
-    private Optional<Timer> check = Optional.empty();
+    private Optional<Timer> livenessTimer = Optional.empty();
 
     /// The order that determines the leader.
     @FunctionalInterface
@@ -57,29 +57,29 @@ final class Ranked extends Candidate {
         this.settings = settings;
         this.order = order;
         int members = council.size();
-        this.heard = new LastHeard(members);
-        this.leads = new long[members];
+        this.lastHeard = new LastHeard(members);
+        this.leaderTerms = new long[members];
     }
 
     /// Starts by considering all members alive.
     @Override
     public void start() {
         if (host().isUp()) {
-            there.set(0, leads.length);
+            liveMembers.set(0, leaderTerms.length);
             begin();
-            fallOutOfStep();
+            staggerHeartbeat();
         }
     }
 
     private void begin() {
-        heard.all(clock().read());
-        consider();
-        beat();
-        look();
+        lastHeard.markAllHeard(clock().read());
+        evaluateLeadership();
+        sendHeartbeat();
+        checkLiveness();
     }
 
     /// Shifts the next heartbeat by the node's phase, if timers are staggered across nodes.
-    private void fallOutOfStep() {
+    private void staggerHeartbeat() {
         long late = host().phase(settings.heartbeat());
         if (late > 0) {
             heartbeat.ifPresent(next -> next.restart(late));
@@ -89,12 +89,12 @@ final class Ranked extends Candidate {
     /// Sends the periodic heartbeat.
     public void sayHello() {
         outbids = 0;
-        beat();
+        sendHeartbeat();
     }
 
-    private void beat() {
+    private void sendHeartbeat() {
         heartbeat.ifPresent(Timer::cancel);
-        long term = isLeading() ? leadingTerm() : latest;
+        long term = isLeading() ? leadingTerm() : highestTerm;
         tellOthers(new MemberHeartbeat(id(), term, isLeading()));
         heartbeat =
                 Optional.of(
@@ -106,28 +106,30 @@ final class Ranked extends Candidate {
 
     /// Handles the expiry of the heartbeat timeout.
     public void checkSilence() {
-        look();
-        consider();
+        checkLiveness();
+        evaluateLeadership();
     }
 
     /// Marks timed-out members as down, and schedules a check for the next possible timeout.
-    private void look() {
-        check.ifPresent(Timer::cancel);
+    private void checkLiveness() {
+        livenessTimer.ifPresent(Timer::cancel);
         long timeout = settings.timeout().toNanos();
         long earliest = Long.MAX_VALUE;
-        for (int member = there.nextSetBit(0); member >= 0; member = there.nextSetBit(member + 1)) {
+        for (int member = liveMembers.nextSetBit(0);
+                member >= 0;
+                member = liveMembers.nextSetBit(member + 1)) {
             if (member == index()) {
                 continue;
             }
-            if (clock().read() - heard.of(member) >= timeout) {
-                there.clear(member);
+            if (clock().read() - lastHeard.timeOf(member) >= timeout) {
+                liveMembers.clear(member);
             } else {
-                earliest = Math.min(earliest, heard.of(member));
+                earliest = Math.min(earliest, lastHeard.timeOf(member));
             }
         }
         if (earliest < Long.MAX_VALUE) {
             long due = clock().countedWhenShowing(earliest + timeout);
-            check =
+            livenessTimer =
                     Optional.of(
                             whileUp(
                                     Math.max(0, due - clock().counted()),
@@ -137,46 +139,47 @@ final class Ranked extends Candidate {
     }
 
     /// Leads, follows or steps down, according to which members are alive.
-    private void consider() {
-        int first = order.first(there);
+    private void evaluateLeadership() {
+        int first = order.first(liveMembers);
         boolean enough =
                 host().mayLead()
-                        && (!settings.majority() || there.cardinality() >= council().majority());
+                        && (!settings.majority()
+                                || liveMembers.cardinality() >= group().majority());
         if (first != index()) {
             stepDown(StepDownCause.ANOTHER_LEADS);
-            if (leads[first] > 0) {
-                follow(council().members().get(first).id(), leads[first]);
+            if (leaderTerms[first] > 0) {
+                follow(group().members().get(first).id(), leaderTerms[first]);
             }
         } else if (!enough) {
             stepDown(StepDownCause.NO_MAJORITY);
-        } else if (!isLeading() || leadingTerm() < latest && outbids < leads.length) {
+        } else if (!isLeading() || leadingTerm() < highestTerm && outbids < leaderTerms.length) {
             outbids = isLeading() ? outbids + 1 : 0;
             stepDown(StepDownCause.LATER_TERM);
-            latest = next(latest);
-            lead(latest);
-            beat();
+            highestTerm = nextOwnTerm(highestTerm);
+            lead(highestTerm);
+            sendHeartbeat();
         }
     }
 
     /// The smallest term of this member that is greater than the given term.
-    private long next(long term) {
-        int members = leads.length;
+    private long nextOwnTerm(long term) {
+        int members = leaderTerms.length;
         long own = term / members * members + index() + 1;
         return own > term ? own : own + members;
     }
 
     @Override
-    void hear(LeadershipMessage message) {
+    void onMessage(LeadershipMessage message) {
         if (message instanceof MemberHeartbeat(var member, var term, var isLeader)) {
-            int other = council().member(member).host().index();
-            heard.from(other, clock().read());
-            there.set(other);
-            leads[other] = isLeader ? term : 0;
-            latest = Math.max(latest, term);
-            if (check.filter(Timer::isPending).isEmpty()) {
-                look();
+            int other = group().member(member).host().index();
+            lastHeard.markHeard(other, clock().read());
+            liveMembers.set(other);
+            leaderTerms[other] = isLeader ? term : 0;
+            highestTerm = Math.max(highestTerm, term);
+            if (livenessTimer.filter(Timer::isPending).isEmpty()) {
+                checkLiveness();
             }
-            consider();
+            evaluateLeadership();
         } else {
             throw new IllegalArgumentException(this + " does not expect " + message);
         }
@@ -190,8 +193,8 @@ final class Ranked extends Candidate {
     @Override
     @NonEvent
     public void clockChanged() {
-        if (check.filter(Timer::isPending).isPresent()) {
-            look();
+        if (livenessTimer.filter(Timer::isPending).isPresent()) {
+            checkLiveness();
         }
     }
 

@@ -23,8 +23,8 @@ public record RingOrder(
         implements Leadership {
 
     @Override
-    public Duration vacancy() {
-        return presence.timeout().plus(presence.heartbeat()).plus(handover.longest());
+    public Duration maxLeaderlessTime() {
+        return presence.timeout().plus(presence.heartbeat()).plus(handover.maxDuration());
     }
 
     @Override
@@ -41,7 +41,7 @@ public record RingOrder(
         long[] words = view.toLongArray();
         long key = words[0];
         for (int i = 1; i < words.length; i++) {
-            key = Hash.mixed(key) ^ words[i];
+            key = Hash.mix(key) ^ words[i];
         }
         return LeaderOrder.RING_HASH.first(view, key);
     }

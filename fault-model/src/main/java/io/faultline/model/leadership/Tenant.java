@@ -24,13 +24,13 @@ final class Tenant extends Candidate {
     private final Lease settings;
     private final LeaseStore store;
 
-    private long questions;
+    private long requestCount;
     private long askedAt;
-    private long ends;
-    private boolean hasWaited;
-    private long latest;
-    private Optional<Timer> question = Optional.empty();
-    private Optional<Timer> end = Optional.empty();
+    private long expiresAt;
+    private boolean isPhaseApplied;
+    private long highestTerm;
+    private Optional<Timer> requestTimer = Optional.empty();
+    private Optional<Timer> expiryTimer = Optional.empty();
 
     Tenant(Node host, Lease settings, LeaseStore store, ElectionGroup council) {
         super(host, council);
@@ -44,10 +44,10 @@ final class Tenant extends Candidate {
         if (!host().isUp()) {
             return;
         }
-        if (council().first().isEmpty() || council().isFirst(this)) {
+        if (group().first().isEmpty() || group().isFirst(this)) {
             ask();
         } else {
-            askLater();
+            scheduleRequest();
         }
     }
 
@@ -55,66 +55,67 @@ final class Tenant extends Candidate {
     public void ask() {
         if (host().mayLead()) {
             askedAt = host().clock().read();
-            tell(store, new LeaseRequest(id(), ++questions));
+            tell(store, new LeaseRequest(id(), ++requestCount));
         }
-        askLater();
+        scheduleRequest();
     }
 
-    private void askLater() {
-        question.ifPresent(Timer::cancel);
+    private void scheduleRequest() {
+        requestTimer.ifPresent(Timer::cancel);
         long nanos =
                 isLeading()
                         ? settings.renew().toNanos()
                         : settings.ask().sampleNanos(Kronos.random("lease.ask/" + host()));
-        long late = hasWaited ? 0 : host().phase(Duration.ofNanos(nanos));
-        hasWaited = true;
-        question = Optional.of(whileUp(late > 0 ? late : nanos, in(Turn.TIMER), () -> this.ask()));
+        long late = isPhaseApplied ? 0 : host().phase(Duration.ofNanos(nanos));
+        isPhaseApplied = true;
+        requestTimer =
+                Optional.of(whileUp(late > 0 ? late : nanos, in(Turn.TIMER), () -> this.ask()));
     }
 
     @Override
-    void hear(LeadershipMessage message) {
+    void onMessage(LeadershipMessage message) {
         switch (message) {
             case LeaseAnswer(var holder, var term, var number) -> {
-                if (number != questions) {
+                if (number != requestCount) {
                     return;
                 }
                 if (holder.equals(id())) {
-                    hold(term);
+                    onLeaseGranted(term);
                 } else {
-                    hearOfLeader(holder, term);
+                    onLeaderHeard(holder, term);
                 }
             }
-            case LeaderHeartbeat(var leader, var term) -> hearOfLeader(leader, term);
+            case LeaderHeartbeat(var leader, var term) -> onLeaderHeard(leader, term);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
     }
 
-    private void hearOfLeader(NodeId leader, long term) {
-        if (term >= latest) {
-            latest = term;
+    private void onLeaderHeard(NodeId leader, long term) {
+        if (term >= highestTerm) {
+            highestTerm = term;
             stepDown(StepDownCause.LATER_TERM);
             follow(leader, term);
         }
     }
 
-    private void hold(long term) {
-        ends = askedAt + settings.validity().toNanos();
+    private void onLeaseGranted(long term) {
+        expiresAt = askedAt + settings.validity().toNanos();
         if (isLeading() && leadingTerm() < term) {
             stepDown(StepDownCause.LATER_TERM);
         }
-        latest = term;
-        awaitEnd();
-        if (!isLeading() && host().mayLead() && host().clock().read() < ends) {
+        highestTerm = term;
+        scheduleExpiry();
+        if (!isLeading() && host().mayLead() && host().clock().read() < expiresAt) {
             lead(term);
-            askLater();
+            scheduleRequest();
         }
         tellOthers(new LeaderHeartbeat(id(), term));
     }
 
-    private void awaitEnd() {
-        end.ifPresent(Timer::cancel);
-        long left = Math.max(0, ends - host().clock().read());
-        end = Optional.of(whileUp(left, in(Turn.TIMER), () -> this.leaseOver()));
+    private void scheduleExpiry() {
+        expiryTimer.ifPresent(Timer::cancel);
+        long left = Math.max(0, expiresAt - host().clock().read());
+        expiryTimer = Optional.of(whileUp(left, in(Turn.TIMER), () -> this.leaseOver()));
     }
 
     /// Steps down because the lease has expired on this member's clock.
@@ -126,14 +127,14 @@ final class Tenant extends Candidate {
     @Override
     @NonEvent
     public void clockChanged() {
-        if (end.filter(Timer::isPending).isPresent()) {
-            awaitEnd();
+        if (expiryTimer.filter(Timer::isPending).isPresent()) {
+            scheduleExpiry();
         }
     }
 
     @Override
     @NonEvent
     public void nodeRestarted() {
-        askLater();
+        scheduleRequest();
     }
 }

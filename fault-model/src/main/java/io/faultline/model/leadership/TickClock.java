@@ -18,20 +18,20 @@ record TickClock(long phase, long length) {
     }
 
     /// Returns the time until a timer of the given duration, started now, expires on a tick.
-    long until(long span, long now) {
-        return whole(span) - Math.floorMod(now - phase, length);
+    long nanosUntilExpiry(long span, long now) {
+        return roundToTicks(span) - Math.floorMod(now - phase, length);
     }
 
     /// Whether a duration has elapsed since `begin`, counted in ticks.
-    boolean isOver(long span, long begin, long now) {
-        return count(now) - count(begin) >= span / length;
+    boolean hasElapsed(long span, long begin, long now) {
+        return tickNumber(now) - tickNumber(begin) >= span / length;
     }
 
-    private long whole(long span) {
+    private long roundToTicks(long span) {
         return Math.max(1, span / length) * length;
     }
 
-    private long count(long time) {
+    private long tickNumber(long time) {
         return Math.floorDiv(time - phase, length);
     }
 }

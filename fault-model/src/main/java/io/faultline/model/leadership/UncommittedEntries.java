@@ -14,10 +14,10 @@ final class UncommittedEntries {
 
     private final int majority;
     private final Map<Long, Entry> entries = new HashMap<>(); // never iterated
-    private long last;
+    private long lastNumber;
 
-    /// @param stored the members that have stored the entry
-    private record Entry(long since, BitSet stored) {}
+    /// @param storedBy the members that have stored the entry
+    private record Entry(long appendedAt, BitSet storedBy) {}
 
     UncommittedEntries(int majority) {
         this.majority = majority;
@@ -26,30 +26,30 @@ final class UncommittedEntries {
     /// Resets the entries for a new term.
     void clear() {
         entries.clear();
-        last = 0;
+        lastNumber = 0;
     }
 
     /// Adds an entry.
     ///
     /// @return its number
     long add() {
-        entries.put(++last, new Entry(Kronos.currentTime(), new BitSet()));
-        return last;
+        entries.put(++lastNumber, new Entry(Kronos.currentTime(), new BitSet()));
+        return lastNumber;
     }
 
     /// Records that a member has stored an entry.
     ///
     /// @return the commit latency, if this acknowledgement completes a majority
-    Optional<Duration> stored(long number, int member) {
+    Optional<Duration> recordAck(long number, int member) {
         var entry = entries.get(number);
         if (entry == null) {
             return Optional.empty();
         }
-        entry.stored().set(member);
-        if (entry.stored().cardinality() < majority) {
+        entry.storedBy().set(member);
+        if (entry.storedBy().cardinality() < majority) {
             return Optional.empty();
         }
         entries.remove(number);
-        return Optional.of(Duration.ofNanos(Kronos.currentTime() - entry.since()));
+        return Optional.of(Duration.ofNanos(Kronos.currentTime() - entry.appendedAt()));
     }
 }

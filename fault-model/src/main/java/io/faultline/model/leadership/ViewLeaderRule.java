@@ -13,64 +13,64 @@ sealed interface ViewLeaderRule {
     /// Returns the leader of a view, if there is one.
     ///
     /// @param now the time on the calling member's clock, in nanoseconds
-    Optional<Lead> of(MembershipView view, long now);
+    Optional<Lead> leaderOf(MembershipView view, long now);
 
     /// The most recent result.
-    Optional<Lead> last();
+    Optional<Lead> lastLeader();
 
     /// Allows the same view to be evaluated again, after it yielded no leader.
-    void askAgain();
+    void allowReevaluation();
 
     /// Picks the first member in a fixed order.
     final class First implements ViewLeaderRule {
         private final LeaderOrder order;
-        private Optional<Lead> last = Optional.empty();
+        private Optional<Lead> lastLeader = Optional.empty();
 
         First(LeaderOrder order) {
             this.order = order;
         }
 
         @Override
-        public Optional<Lead> of(MembershipView view, long now) {
-            last = Optional.of(view.lead(order)).filter(lead -> lead.member() >= 0);
-            return last;
+        public Optional<Lead> leaderOf(MembershipView view, long now) {
+            lastLeader = Optional.of(view.leader(order)).filter(lead -> lead.member() >= 0);
+            return lastLeader;
         }
 
         @Override
-        public Optional<Lead> last() {
-            return last;
+        public Optional<Lead> lastLeader() {
+            return lastLeader;
         }
 
         @Override
-        public void askAgain() {}
+        public void allowReevaluation() {}
     }
 
     /// Keeps the winner of a ring election for as long as it stays in the view.
     final class Found implements ViewLeaderRule {
-        private Optional<Lead> last = Optional.empty();
+        private Optional<Lead> lastLeader = Optional.empty();
 
         /// Records the winner of the election.
-        void lead(Lead found) {
-            last = Optional.of(found);
+        void recordWinner(Lead found) {
+            lastLeader = Optional.of(found);
         }
 
         @Override
-        public Optional<Lead> of(MembershipView view, long now) {
-            last = last.filter(lead -> isStillThere(lead, view));
-            return last;
+        public Optional<Lead> leaderOf(MembershipView view, long now) {
+            lastLeader = lastLeader.filter(lead -> isStillMember(lead, view));
+            return lastLeader;
         }
 
         @Override
-        public Optional<Lead> last() {
-            return last;
+        public Optional<Lead> lastLeader() {
+            return lastLeader;
         }
 
         @Override
-        public void askAgain() {}
+        public void allowReevaluation() {}
     }
 
     /// Whether a leader is still in a view, and has not rejoined in that view.
-    private static boolean isStillThere(Lead lead, MembershipView view) {
+    private static boolean isStillMember(Lead lead, MembershipView view) {
         return view.contains(lead.member())
                 && (lead.since() == view.number()
                         || view.change().joined().stream()
@@ -80,40 +80,44 @@ sealed interface ViewLeaderRule {
     /// Elects the member with the lowest id when the leader is lost. If the previous election was
     /// too recent, there is no leader until the next change.
     final class Elected implements ViewLeaderRule {
-        private final long pause;
-        private Optional<Lead> last = Optional.empty();
-        private Optional<Long> at = Optional.empty();
-        private long considered;
+        private final long cooldownNanos;
+        private Optional<Lead> lastLeader = Optional.empty();
+        private Optional<Long> lastElectionAt = Optional.empty();
+        private long lastEvaluatedView;
 
-        Elected(long pause) {
-            this.pause = pause;
+        Elected(long cooldownNanos) {
+            this.cooldownNanos = cooldownNanos;
         }
 
         @Override
-        public Optional<Lead> of(MembershipView view, long now) {
-            if (view.number() == considered) {
-                return last;
+        public Optional<Lead> leaderOf(MembershipView view, long now) {
+            if (view.number() == lastEvaluatedView) {
+                return lastLeader;
             }
-            considered = view.number();
-            if (last.filter(lead -> isStillThere(lead, view)).isPresent()) {
-                return last;
+            lastEvaluatedView = view.number();
+            if (lastLeader.filter(lead -> isStillMember(lead, view)).isPresent()) {
+                return lastLeader;
             }
-            boolean isTooSoon = at.filter(before -> now - before < pause).isPresent();
-            last =
-                    Optional.of(new Lead(view.lead(LeaderOrder.SORTED_ID).member(), view.number()))
+            boolean isTooSoon =
+                    lastElectionAt.filter(before -> now - before < cooldownNanos).isPresent();
+            lastLeader =
+                    Optional.of(
+                                    new Lead(
+                                            view.leader(LeaderOrder.SORTED_ID).member(),
+                                            view.number()))
                             .filter(lead -> lead.member() >= 0 && !isTooSoon);
-            at = last.isPresent() ? Optional.of(now) : at;
-            return last;
+            lastElectionAt = lastLeader.isPresent() ? Optional.of(now) : lastElectionAt;
+            return lastLeader;
         }
 
         @Override
-        public Optional<Lead> last() {
-            return last;
+        public Optional<Lead> lastLeader() {
+            return lastLeader;
         }
 
         @Override
-        public void askAgain() {
-            considered = 0;
+        public void allowReevaluation() {
+            lastEvaluatedView = 0;
         }
     }
 }

@@ -45,7 +45,7 @@ public record ViewOrder(
     }
 
     /// Creates one member's rule for picking the leader.
-    ViewLeaderRule choice() {
+    ViewLeaderRule newLeaderRule() {
         return switch (order) {
             case RING_HASH -> new ViewLeaderRule.First(LeaderOrder.RING_HASH);
             case SORTED_ID -> new ViewLeaderRule.First(LeaderOrder.SORTED_ID);
@@ -56,8 +56,8 @@ public record ViewOrder(
 
     /// Counts from the next view; the time to install that view depends on the detector.
     @Override
-    public Duration vacancy() {
-        return pause.plus(handover.longest());
+    public Duration maxLeaderlessTime() {
+        return pause.plus(handover.maxDuration());
     }
 
     @Override

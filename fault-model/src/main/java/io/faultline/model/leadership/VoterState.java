@@ -25,7 +25,7 @@ final class VoterState {
     /// Advances to a term seen in a message, if it is newer, and clears the vote.
     ///
     /// @return whether the term was newer
-    boolean hear(long heard) {
+    boolean advanceTerm(long heard) {
         if (heard <= term) {
             return false;
         }
@@ -35,8 +35,8 @@ final class VoterState {
     }
 
     /// Starts the next term and votes for this member.
-    void stand(NodeId self) {
-        hear(term + 1);
+    void startCandidacy(NodeId self) {
+        advanceTerm(term + 1);
         vote = Optional.of(self);
     }
 

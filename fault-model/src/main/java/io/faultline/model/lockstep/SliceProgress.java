@@ -11,27 +11,27 @@ import java.util.TreeSet;
 /// reported as complete.
 final class SliceProgress {
 
-    private final SortedMap<PartitionId, Long> done = new TreeMap<>();
+    private final SortedMap<PartitionId, Long> completedSlices = new TreeMap<>();
     private long slice = 1;
 
     /// @param reach the number of neighbours on each side of the ring
     SliceProgress(PartitionId partition, int partitions, int reach) {
         var neighbours = new TreeSet<PartitionId>();
         for (int step = 1; step <= reach; step++) {
-            neighbours.add(other(partition, step, partitions));
-            neighbours.add(other(partition, -step, partitions));
+            neighbours.add(neighbourAt(partition, step, partitions));
+            neighbours.add(neighbourAt(partition, -step, partitions));
         }
         neighbours.remove(partition);
-        neighbours.forEach(neighbour -> done.put(neighbour, 0L));
+        neighbours.forEach(neighbour -> completedSlices.put(neighbour, 0L));
     }
 
-    private static PartitionId other(PartitionId partition, int step, int partitions) {
+    private static PartitionId neighbourAt(PartitionId partition, int step, int partitions) {
         return new PartitionId(Math.floorMod(partition.rank() + step, partitions));
     }
 
     /// The shards with which this shard synchronises.
     List<PartitionId> neighbours() {
-        return List.copyOf(done.keySet());
+        return List.copyOf(completedSlices.keySet());
     }
 
     /// The slice that the shard is working on or waiting after, from 1.
@@ -40,25 +40,32 @@ final class SliceProgress {
     }
 
     /// Records that a neighbour has completed all slices up to the given one.
-    void heard(PartitionId neighbour, long of) {
-        done.computeIfPresent(neighbour, (_, known) -> Math.max(known, of));
+    void recordCompleted(PartitionId neighbour, long of) {
+        completedSlices.computeIfPresent(neighbour, (_, known) -> Math.max(known, of));
     }
 
     /// The neighbours that have not completed the current slice.
-    List<PartitionId> missing() {
-        return done.entrySet().stream()
+    List<PartitionId> laggingNeighbours() {
+        return completedSlices.entrySet().stream()
                 .filter(neighbour -> neighbour.getValue() < slice)
                 .map(java.util.Map.Entry::getKey)
                 .toList();
     }
 
     /// Advances to the next slice.
-    void next() {
+    void advance() {
         slice++;
     }
 
     /// After a crash, skips the slices that all neighbours have completed.
-    void join() {
-        slice = Math.max(slice, 1 + done.values().stream().mapToLong(each -> each).min().orElse(0));
+    void catchUp() {
+        slice =
+                Math.max(
+                        slice,
+                        1
+                                + completedSlices.values().stream()
+                                        .mapToLong(each -> each)
+                                        .min()
+                                        .orElse(0));
     }
 }

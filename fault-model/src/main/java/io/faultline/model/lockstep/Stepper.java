@@ -22,22 +22,22 @@ final class Stepper extends Actor {
 
     private final PartitionId id;
     private final Lockstep settings;
-    private final SliceProgress pace;
-    private List<Stepper> all = List.of();
+    private final SliceProgress progress;
+    private List<Stepper> allSteppers = List.of();
     private Optional<Long> waitingSince = Optional.empty();
-    private Optional<Timer> next = Optional.empty();
+    private Optional<Timer> timer = Optional.empty();
 
     Stepper(Partition partition, Lockstep settings, int partitions) {
         super(partition.id() + ".stepper", partition.host());
         this.id = partition.id();
         this.settings = settings;
-        this.pace = new SliceProgress(id, partitions, settings.neighbours());
+        this.progress = new SliceProgress(id, partitions, settings.neighbours());
     }
 
     /// Sets the steppers of all shards, in rank order.
     @NonEvent
     public void meet(List<Stepper> all) {
-        this.all = all;
+        this.allSteppers = all;
     }
 
     /// Starts the first slice.
@@ -50,18 +50,18 @@ final class Stepper extends Actor {
     private void begin() {
         waitingSince = Optional.empty();
         long nanos = settings.slice().toNanos();
-        next = Optional.of(host().work(nanos, Turn.DELIVERY.of(id), () -> this.sliceDone()));
+        timer = Optional.of(host().work(nanos, Turn.DELIVERY.of(id), () -> this.sliceDone()));
     }
 
     /// Notifies the neighbours of a completed slice, and waits for them.
     public void sliceDone() {
-        for (var neighbour : pace.neighbours()) {
-            send(all.get(neighbour.rank()), new Message.SliceDone(id, pace.slice()));
+        for (var neighbour : progress.neighbours()) {
+            send(allSteppers.get(neighbour.rank()), new Message.SliceDone(id, progress.slice()));
         }
         waitingSince = Optional.of(Kronos.currentTime());
         long nanos = settings.patience().toNanos();
-        next = Optional.of(timer(nanos, Turn.TIMER.of(id), () -> this.waitedEnough()));
-        goOnIfAllAreThere();
+        timer = Optional.of(timer(nanos, Turn.TIMER.of(id), () -> this.waitedEnough()));
+        advanceIfNeighboursDone();
     }
 
     @Override
@@ -69,12 +69,12 @@ final class Stepper extends Actor {
         if (!(message instanceof Message.SliceDone(var neighbour, var slice))) {
             throw new IllegalArgumentException(this + " does not expect " + message);
         }
-        pace.heard(neighbour, slice);
-        goOnIfAllAreThere();
+        progress.recordCompleted(neighbour, slice);
+        advanceIfNeighboursDone();
     }
 
-    private void goOnIfAllAreThere() {
-        if (waitingSince.isPresent() && pace.missing().isEmpty()) {
+    private void advanceIfNeighboursDone() {
+        if (waitingSince.isPresent() && progress.laggingNeighbours().isEmpty()) {
             goOn();
         }
     }
@@ -86,26 +86,30 @@ final class Stepper extends Actor {
 
     private void goOn() {
         long waited = Kronos.currentTime() - waitingSince.orElseThrow();
-        next.ifPresent(Timer::cancel);
-        if (waited > 0 || !pace.missing().isEmpty()) {
+        timer.ifPresent(Timer::cancel);
+        if (waited > 0 || !progress.laggingNeighbours().isEmpty()) {
             Kronos.observe(
-                    new SliceAwaited(id, pace.slice(), Duration.ofNanos(waited), pace.missing()));
+                    new SliceAwaited(
+                            id,
+                            progress.slice(),
+                            Duration.ofNanos(waited),
+                            progress.laggingNeighbours()));
         }
-        pace.next();
+        progress.advance();
         begin();
     }
 
     @Override
     @NonEvent
     public void nodeCrashed() {
-        next.ifPresent(Timer::cancel);
+        timer.ifPresent(Timer::cancel);
         waitingSince = Optional.empty();
     }
 
     @Override
     @NonEvent
     public void nodeRestarted() {
-        pace.join();
+        progress.catchUp();
         begin();
     }
 }

@@ -25,7 +25,7 @@ public record ByMerging(
     }
 
     @Override
-    public Duration takes(int entities) {
+    public Duration rejoinDuration(int entities) {
         return entity.multipliedBy(entities);
     }
 }

@@ -24,8 +24,8 @@ public class Checker {
     private final Node node;
     private final Answerer answerer;
     private final HealthChecks settings;
-    private int asked;
-    private boolean isOpen;
+    private int probeCount;
+    private boolean isProbePending;
     private int failures;
     private long since;
     private long killedAt = NEVER;
@@ -45,11 +45,11 @@ public class Checker {
     /// Schedules the first probe for the end of the grace period.
     public void nodeStarted() {
         failures = 0;
-        noteReturn();
+        observeReturn();
         Kronos.after(settings.grace().toNanos(), Turn.TIMER.ofNobody(), () -> this.check());
     }
 
-    private void noteReturn() {
+    private void observeReturn() {
         if (killedAt != NEVER && node.isUp()) {
             var after = Duration.ofNanos(Kronos.currentTime() - killedAt);
             Kronos.observe(new MemberReturned(node.id(), Comeback.AT_ONCE, after));
@@ -70,10 +70,10 @@ public class Checker {
         if (answerer.startedAt() > since) {
             failures = 0;
         }
-        int number = ++asked;
-        isOpen = true;
+        int number = ++probeCount;
+        isProbePending = true;
         since = Kronos.currentTime();
-        noteReturn();
+        observeReturn();
         if (node.isUp()) {
             answerer.asked(this, number);
         }
@@ -83,29 +83,29 @@ public class Checker {
 
     /// Handles a response to a probe.
     public void answered(int number) {
-        if (isOpen && number == asked) {
+        if (isProbePending && number == probeCount) {
             failures = 0;
-            checkAgain();
+            scheduleNextProbe();
         }
     }
 
     /// Counts a failure if the probe is still unanswered.
     public void timeOver(int number) {
-        if (!isOpen || number != asked) {
+        if (!isProbePending || number != probeCount) {
             return;
         }
         boolean hasRestarted = answerer.startedAt() > since;
         if (hasRestarted || ++failures < settings.failures()) {
-            checkAgain();
+            scheduleNextProbe();
         } else {
-            isOpen = false;
+            isProbePending = false;
             kill();
         }
     }
 
     /// Schedules the next probe one period after the last, or now if that time has passed.
-    private void checkAgain() {
-        isOpen = false;
+    private void scheduleNextProbe() {
+        isProbePending = false;
         long left = since + settings.period().toNanos() - Kronos.currentTime();
         Kronos.after(Math.max(0, left), Turn.TIMER.ofNobody(), () -> this.check());
     }

@@ -47,7 +47,7 @@ public record Contact(
     /// Whether the member hears from enough members to serve.
     ///
     /// @param isOut whether the member has already stopped for lack of a quorum
-    boolean suffices(int heard, int members, boolean isOut) {
+    boolean hasQuorum(int heard, int members, boolean isOut) {
         return isOut && until == Until.ALL ? heard == members : quorum.holds(heard, members);
     }
 }

@@ -49,27 +49,27 @@ public class Member extends Actor {
     private final Registrar registrar;
 
     private List<Member> allMembers = List.of();
-    private List<Partition> all = List.of();
-    private List<Partition> own = List.of();
+    private List<Partition> allShards = List.of();
+    private List<Partition> localShards = List.of();
     private PartitionId self;
     private LastHeard peers = new LastHeard(0);
 
     // The last reported status of each shard, and the last report forwarded to the shard's member.
     private final Map<PartitionId, Message.Standing> standings = new HashMap<>(); // never iterated
-    private final Map<PartitionId, Long> passedOn = new HashMap<>(); // never iterated
+    private final Map<PartitionId, Long> forwardedStatusNumbers = new HashMap<>(); // never iterated
 
     // The current causes for stopping, and the reaction to each.
-    private final Map<SelfStopCause, Reaction> reasons = new EnumMap<>(SelfStopCause.class);
-    private final Queue<Long> stops = new ArrayDeque<>();
+    private final Map<SelfStopCause, Reaction> stopCauses = new EnumMap<>(SelfStopCause.class);
+    private final Queue<Long> stopTimes = new ArrayDeque<>();
     private long stoppedAt = NEVER;
     private Refusal fence = Refusal.NOTHING; // as the trace shows it
 
     // State for rejoining: the entities owned at the stop, the shards whose entities others have
     // since taken over, and the shards that wait for an assignment.
-    private long brings;
+    private long entitiesToMerge;
     private final Set<PartitionId> replaced = new HashSet<>(); // never iterated
     private final Set<PartitionId> joining = new HashSet<>(); // never iterated
-    private int returns;
+    private int rejoinCount;
     private int announcements;
 
     private boolean isOutdated;
@@ -87,8 +87,8 @@ public class Member extends Actor {
     @NonEvent
     public void meet(List<Member> allMembers, List<Partition> all) {
         this.allMembers = allMembers;
-        this.all = all;
-        own = host().partitions().stream().map(id -> all.get(id.rank())).toList();
+        this.allShards = all;
+        localShards = host().partitions().stream().map(id -> all.get(id.rank())).toList();
         self = host().partitions().getFirst();
         peers = new LastHeard(allMembers.size());
     }
@@ -99,15 +99,15 @@ public class Member extends Actor {
     public void start() {
         started = true;
         if (host().isUp()) {
-            beginDuties(true);
+            startPeriodicTasks(true);
         }
     }
 
     /// @param isFirst whether this is the start of the run, when timers may be staggered
-    private void beginDuties(boolean isFirst) {
+    private void startPeriodicTasks(boolean isFirst) {
         settings.noQuorum()
                 .ifPresent(contact -> {
-                    peers.all(host().clock().read());
+                    peers.markAllHeard(host().clock().read());
                     long late = isFirst ? host().phase(contact.heartbeat()) : 0;
                     if (late == 0) {
                         giveSign();
@@ -117,12 +117,12 @@ public class Member extends Actor {
                 });
         settings.leaseOver()
                 .ifPresent(lease -> {
-                    leaseFrom(host().clock().counted(), lease);
+                    startLease(host().clock().counted(), lease);
                     long late = isFirst ? host().phase(lease.renew()) : 0;
                     if (late == 0) {
                         renew();
                     } else {
-                        later(Duration.ofNanos(late), this::renew);
+                        schedule(Duration.ofNanos(late), this::renew);
                     }
                 });
     }
@@ -131,30 +131,30 @@ public class Member extends Actor {
     public void giveSign() {
         var period = settings.noQuorum().orElseThrow().heartbeat();
         whileUp(period.toNanos(), Turn.DELIVERY.of(self), () -> this.giveSign());
-        speak(this::sendSigns);
-        Kronos.after(0, Turn.TIMER.of(self), whileUp(this::lookAround));
+        enqueueSend(this::sendHeartbeats);
+        Kronos.after(0, Turn.TIMER.of(self), whileUp(this::checkQuorum));
     }
 
     /// Checks the quorum, after the heartbeats of this instant have been sent.
-    private void lookAround() {
+    private void checkQuorum() {
         var contact = settings.noQuorum().orElseThrow();
         long now = host().clock().read();
-        peers.from(host().index(), now);
-        int heard = peers.within(contact.silence().toNanos(), now);
-        boolean isOut = reasons.containsKey(SelfStopCause.NO_QUORUM);
+        peers.markHeard(host().index(), now);
+        int heard = peers.countHeardWithin(contact.silence().toNanos(), now);
+        boolean isOut = stopCauses.containsKey(SelfStopCause.NO_QUORUM);
         // When the controller lifts its fence, the new assignment is still on its way.
         boolean wasOutdated = isOutdated;
-        isOutdated = fence != Refusal.NOTHING && own.stream().anyMatch(this::isOutdated);
-        boolean waits = isOutdated || wasOutdated && own.stream().anyMatch(this::hasData);
-        if (!contact.suffices(heard, allMembers.size(), isOut)) {
+        isOutdated = fence != Refusal.NOTHING && localShards.stream().anyMatch(this::isOutdated);
+        boolean waits = isOutdated || wasOutdated && localShards.stream().anyMatch(this::hasData);
+        if (!contact.hasQuorum(heard, allMembers.size(), isOut)) {
             stop(SelfStopCause.NO_QUORUM);
             if (waits && isOut) {
-                obey();
+                applyStrictestReaction();
             }
         } else if (waits && isOut) {
             host().wake(); // It refuses as before, but has to hear of the newer epoch.
         } else {
-            noLonger(SelfStopCause.NO_QUORUM);
+            clearStopCause(SelfStopCause.NO_QUORUM);
         }
     }
 
@@ -168,22 +168,22 @@ public class Member extends Actor {
         return partition.entities() > 0;
     }
 
-    private void sendSigns() {
+    private void sendHeartbeats() {
         var sign = new Message.SignOfLife(self);
         allMembers.stream().filter(other -> other != this).forEach(other -> send(other, sign));
     }
 
     /// Requests a renewal of the lease.
     public void renew() {
-        later(settings.leaseOver().orElseThrow().renew(), () -> this.renew());
-        speak(() -> send(registrar, new Message.Renewal(self, host().clock().counted())));
+        schedule(settings.leaseOver().orElseThrow().renew(), () -> this.renew());
+        enqueueSend(() -> send(registrar, new Message.Renewal(self, host().clock().counted())));
     }
 
-    private void leaseFrom(long asked, MemberLease lease) {
+    private void startLease(long asked, MemberLease lease) {
         leasedAt = asked;
         leaseEnd.ifPresent(Timer::cancel);
         var left = Duration.ofNanos(asked + lease.lasts().toNanos() - host().clock().counted());
-        leaseEnd = later(left, () -> this.leaseOver());
+        leaseEnd = schedule(left, () -> this.leaseOver());
     }
 
     /// Stops the member because its lease has expired.
@@ -191,12 +191,12 @@ public class Member extends Actor {
         stop(SelfStopCause.LEASE_OVER);
     }
 
-    private Optional<Timer> later(Duration span, Runnable call) {
+    private Optional<Timer> schedule(Duration span, Runnable call) {
         return Optional.of(whileUp(span.toNanos(), Turn.TIMER.of(self), call));
     }
 
     /// Runs a send after the node's queued work, or immediately if the node is paused.
-    private void speak(Runnable action) {
+    private void enqueueSend(Runnable action) {
         var call = whileUp(action);
         if (host().isPaused()) {
             call.run();
@@ -220,16 +220,16 @@ public class Member extends Actor {
     protected void handle(Message message) {
         switch (message) {
             case Message.SignOfLife(var partition) -> {
-                var speaker = all.get(partition.rank()).host();
-                peers.from(speaker.index(), host().clock().read());
-                speaker.partitions().forEach(this::passOn);
+                var speaker = allShards.get(partition.rank()).host();
+                peers.markHeard(speaker.index(), host().clock().read());
+                speaker.partitions().forEach(this::forwardFailedStatus);
             }
             case Message.Renewed(_, var asked) -> {
                 var lease = settings.leaseOver().orElseThrow();
                 long end = asked + lease.lasts().toNanos();
                 if (asked > leasedAt && end > host().clock().counted()) {
-                    leaseFrom(asked, lease);
-                    noLonger(SelfStopCause.LEASE_OVER);
+                    startLease(asked, lease);
+                    clearStopCause(SelfStopCause.LEASE_OVER);
                 }
             }
             case Message.Standing standing -> {
@@ -238,7 +238,7 @@ public class Member extends Actor {
                 if (known == null || known.number() < standing.number()) {
                     standings.put(partition, standing);
                     if (host().partitions().contains(partition)) {
-                        told(partition, standing.status());
+                        onStatusReceived(partition, standing.status());
                     }
                 }
             }
@@ -247,12 +247,12 @@ public class Member extends Actor {
     }
 
     /// Tells a member that is still heard that its shard was declared failed.
-    private void passOn(PartitionId partition) {
+    private void forwardFailedStatus(PartitionId partition) {
         if (isFailed(partition)) {
             var standing = standings.get(partition);
-            var before = passedOn.put(partition, standing.number());
+            var before = forwardedStatusNumbers.put(partition, standing.number());
             if (before == null || before < standing.number()) {
-                send(allMembers.get(all.get(partition.rank()).host().index()), standing);
+                send(allMembers.get(allShards.get(partition.rank()).host().index()), standing);
             }
         }
     }
@@ -262,13 +262,13 @@ public class Member extends Actor {
         return standing != null && standing.status() == PartitionStatus.FAILED;
     }
 
-    private void told(PartitionId partition, PartitionStatus status) {
+    private void onStatusReceived(PartitionId partition, PartitionStatus status) {
         switch (status) {
             case SUSPECTED -> refute(partition);
             case FAILED -> {
                 if (settings.declaredFailed().isPresent() && !joining.contains(partition)) {
                     stop(SelfStopCause.DECLARED_FAILED);
-                    if (reasons.get(SelfStopCause.DECLARED_FAILED) == Reaction.REFUTE) {
+                    if (stopCauses.get(SelfStopCause.DECLARED_FAILED) == Reaction.REFUTE) {
                         refute(partition);
                     }
                 }
@@ -276,10 +276,10 @@ public class Member extends Actor {
             case HEALTHY -> {
                 replaced.add(partition);
                 if (host().partitions().stream().noneMatch(this::isFailed)) {
-                    noLonger(SelfStopCause.DECLARED_FAILED);
+                    clearStopCause(SelfStopCause.DECLARED_FAILED);
                 }
                 if (joining.remove(partition) && joining.isEmpty()) {
-                    returned();
+                    onRejoined();
                 }
             }
         }
@@ -292,19 +292,21 @@ public class Member extends Actor {
     // Stopping.
 
     private void stop(SelfStopCause cause) {
-        if (reasons.containsKey(cause)) {
+        if (stopCauses.containsKey(cause)) {
             return;
         }
         long now = Kronos.currentTime();
         boolean staysAway =
-                settings.patience().filter(patience -> patience.isOver(stops, now)).isPresent();
+                settings.patience()
+                        .filter(patience -> patience.recordStopAndCheckLimit(stopTimes, now))
+                        .isPresent();
         var reaction = staysAway ? Reaction.EXIT : settings.reactionTo(cause);
-        reasons.put(cause, reaction);
+        stopCauses.put(cause, reaction);
         if (stoppedAt == NEVER) {
             stoppedAt = now;
-            brings = own.stream().mapToLong(Partition::entities).sum();
+            entitiesToMerge = localShards.stream().mapToLong(Partition::entities).sum();
         }
-        abandonReturn();
+        cancelRejoin();
         Kronos.observe(new SelfStopped(host().id(), cause, reaction));
         if (reaction != Reaction.REFUTE) {
             host().stepDown(cause);
@@ -312,27 +314,27 @@ public class Member extends Actor {
         if (reaction == Reaction.EXIT) {
             exit(staysAway);
         } else {
-            obey();
+            applyStrictestReaction();
         }
     }
 
-    private void noLonger(SelfStopCause cause) {
-        if (reasons.remove(cause) != null) {
+    private void clearStopCause(SelfStopCause cause) {
+        if (stopCauses.remove(cause) != null) {
             goOn();
         }
     }
 
     private void goOn() {
-        if (reasons.isEmpty()) {
-            comeBack();
+        if (stopCauses.isEmpty()) {
+            beginRejoin();
         } else {
-            obey();
+            applyStrictestReaction();
         }
     }
 
     /// Applies the strictest reaction among the current causes.
-    private void obey() {
-        var strictest = Collections.max(reasons.values());
+    private void applyStrictestReaction() {
+        var strictest = Collections.max(stopCauses.values());
         var refusal = strictest.refusal();
         host().refuse(refusal);
         if (refusal.compareTo(fence) < 0 && host().residents(Keeper.class).findAny().isPresent()) {
@@ -361,34 +363,34 @@ public class Member extends Actor {
 
     // Rejoining.
 
-    private void comeBack() {
-        int number = ++returns;
+    private void beginRejoin() {
+        int number = ++rejoinCount;
         switch (settings.returns()) {
-            case AtOnce() -> returned();
+            case AtOnce() -> onRejoined();
             case OnProbation(var well) ->
                     timer(well.toNanos(), Turn.TIMER.of(self), () -> this.returnAfterAll(number));
             case AsNew() -> {
-                serveNobody();
-                joinAnew();
+                refuseAllOperations();
+                rejoinAsNewMember();
             }
             case ByMerging(var entity) -> {
-                serveNobody();
+                refuseAllOperations();
                 host().enqueue(
-                                brings * entity.toNanos(),
+                                entitiesToMerge * entity.toNanos(),
                                 Turn.DELIVERY.of(self),
                                 () -> this.returnAfterAll(number));
             }
         }
     }
 
-    private void serveNobody() {
+    private void refuseAllOperations() {
         host().refuse(Refusal.ALL);
         host().wake();
     }
 
     /// Rejoins as a new member. Failed shards get entities when they are recovered; the others must
     /// first give up theirs, unless that has happened since the member stopped.
-    private void joinAnew() {
+    private void rejoinAsNewMember() {
         for (var partition : host().partitions()) {
             if (isFailed(partition)) {
                 joining.add(partition);
@@ -399,23 +401,23 @@ public class Member extends Actor {
             }
         }
         if (joining.isEmpty()) {
-            returned();
+            onRejoined();
         }
     }
 
     /// Completes a probation or merge, unless the member has stopped again meanwhile.
     public void returnAfterAll(int number) {
-        if (number == returns) {
-            returned();
+        if (number == rejoinCount) {
+            onRejoined();
         }
     }
 
-    private void abandonReturn() {
-        returns++;
+    private void cancelRejoin() {
+        rejoinCount++;
         joining.clear();
     }
 
-    private void returned() {
+    private void onRejoined() {
         host().refuse(Refusal.NOTHING);
         fence = Refusal.NOTHING;
         host().allowToLead();
@@ -432,7 +434,7 @@ public class Member extends Actor {
     @NonEvent
     public void nodeCrashed() {
         announcements = 0;
-        abandonReturn();
+        cancelRejoin();
     }
 
     /// A declared failure still applies after a restart, unless the member exited because of it.
@@ -443,12 +445,12 @@ public class Member extends Actor {
         if (!started) {
             return;
         }
-        reasons.keySet().retainAll(Set.of(SelfStopCause.DECLARED_FAILED));
-        reasons.values().remove(Reaction.EXIT);
-        beginDuties(false);
+        stopCauses.keySet().retainAll(Set.of(SelfStopCause.DECLARED_FAILED));
+        stopCauses.values().remove(Reaction.EXIT);
+        startPeriodicTasks(false);
         if (stoppedAt != NEVER) {
             host().refuse(Refusal.ALL);
-            reasons.keySet().forEach(host()::stepDown);
+            stopCauses.keySet().forEach(host()::stepDown);
             goOn();
         }
     }

@@ -65,13 +65,13 @@ public record MemberSettings(
     /// has exited permanently.
     ///
     /// @param entities how many entities the member owned
-    public Duration longestReturn(int entities) {
+    public Duration maxRejoinTime(int entities) {
         return Stream.of(
                         restart,
                         patience.flatMap(Patience::away),
                         noQuorum.map(Contact::heartbeat),
                         leaseOver.map(MemberLease::renew),
-                        Optional.of(returns.takes(entities)))
+                        Optional.of(returns.rejoinDuration(entities)))
                 .flatMap(Optional::stream)
                 .reduce(Duration.ZERO, Duration::plus);
     }
@@ -82,7 +82,7 @@ public record MemberSettings(
     }
 
     /// Whether members must be notified when they are declared failed or healthy again.
-    boolean areTold() {
+    boolean needsStatusNotifications() {
         return declaredFailed.isPresent() || returns instanceof AsNew;
     }
 

@@ -25,7 +25,7 @@ public record OnProbation(
     }
 
     @Override
-    public Duration takes(int entities) {
+    public Duration rejoinDuration(int entities) {
         return well;
     }
 }

@@ -25,7 +25,7 @@ public record Patience(
     /// Records another stop, and returns whether the limit is exceeded.
     ///
     /// @param stops the times of earlier stops; those outside the window are removed
-    boolean isOver(Queue<Long> stops, long now) {
+    boolean recordStopAndCheckLimit(Queue<Long> stops, long now) {
         stops.add(now);
         while (now - stops.element() > within.toNanos()) {
             stops.remove();

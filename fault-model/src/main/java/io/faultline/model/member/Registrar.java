@@ -31,8 +31,8 @@ public class Registrar extends Actor implements StatusListener {
 
     private final Coordinator controller;
     private final MemberSettings settings;
-    private final Message.Standing[] told;
-    private final Repeats newcomers;
+    private final Message.Standing[] lastSentStatuses;
+    private final Repeats rejoinDeduplicator;
     private final boolean fencesByEpoch;
     private final Map<Node, Member> members = new HashMap<>(); // looked up, never iterated
 
@@ -48,8 +48,8 @@ public class Registrar extends Actor implements StatusListener {
         this.controller = controller;
         this.settings = settings;
         this.fencesByEpoch = fencesByEpoch;
-        this.told = new Message.Standing[partitions];
-        this.newcomers = new Repeats(partitions);
+        this.lastSentStatuses = new Message.Standing[partitions];
+        this.rejoinDeduplicator = new Repeats(partitions);
     }
 
     /// Sets the members and their shards.
@@ -66,16 +66,16 @@ public class Registrar extends Actor implements StatusListener {
         boolean isFailure =
                 change.from() == PartitionStatus.FAILED || change.to() == PartitionStatus.FAILED;
         boolean isSuspicion = change.to() == PartitionStatus.SUSPECTED;
-        if (settings.areTold() && isFailure || settings.refute() && isSuspicion) {
+        if (settings.needsStatusNotifications() && isFailure || settings.refute() && isSuspicion) {
             int rank = change.partition().rank();
-            long number = told[rank] == null ? 1 : told[rank].number() + 1;
-            told[rank] = new Message.Standing(change.partition(), change.to(), number);
-            tell(told[rank]);
+            long number = lastSentStatuses[rank] == null ? 1 : lastSentStatuses[rank].number() + 1;
+            lastSentStatuses[rank] = new Message.Standing(change.partition(), change.to(), number);
+            sendStatus(lastSentStatuses[rank]);
         }
     }
 
     /// Members that exchange heartbeats forward status changes, so all of them must be notified.
-    private void tell(Message.Standing standing) {
+    private void sendStatus(Message.Standing standing) {
         if (settings.noQuorum().isPresent()) {
             allMembers.forEach(member -> send(member, standing));
         } else {
@@ -102,7 +102,7 @@ public class Registrar extends Actor implements StatusListener {
                             .detectors()
                             .forEach(detector -> send(detector, new Message.Heartbeat(partition)));
             case Message.Anew(var partition, var incarnation, var number) -> {
-                if (newcomers.isNew(partition, incarnation, number)) {
+                if (rejoinDeduplicator.isNew(partition, incarnation, number)) {
                     Kronos.after(0, Turn.DELIVERY.of(partition), () -> controller.left(partition));
                 }
             }
@@ -124,6 +124,6 @@ public class Registrar extends Actor implements StatusListener {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        Stream.of(told).filter(Objects::nonNull).forEach(this::tell);
+        Stream.of(lastSentStatuses).filter(Objects::nonNull).forEach(this::sendStatus);
     }
 }

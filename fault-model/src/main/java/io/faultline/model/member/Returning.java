@@ -13,7 +13,7 @@ public sealed interface Returning permits AtOnce, OnProbation, AsNew, ByMerging 
     /// The time that rejoining itself takes.
     ///
     /// @param entities how many entities the member owned
-    default Duration takes(int entities) {
+    default Duration rejoinDuration(int entities) {
         return Duration.ZERO;
     }
 }

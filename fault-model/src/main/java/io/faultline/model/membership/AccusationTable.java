@@ -20,21 +20,22 @@ import java.util.TreeMap;
 public final class AccusationTable {
 
     private final MonitoringRings rings;
-    private final int committee;
+    private final int committeeSize;
     private final Optional<Cut> cut;
-    private final Map<Integer, Long> notes = new HashMap<>(); // looked up, never iterated
-    private final Map<Integer, Long> disabled = new HashMap<>(); // looked up, never iterated
+    private final Map<Integer, Long> noteNumbers = new HashMap<>(); // looked up, never iterated
+    private final Map<Integer, Long> disabledRingMasks =
+            new HashMap<>(); // looked up, never iterated
     private final TreeMap<Integer, TreeMap<Integer, Accusation>> accused = new TreeMap<>();
     private final TreeMap<Integer, Join> joining = new TreeMap<>();
     private final TreeMap<Long, Map<Integer, ViewChange>> votes = new TreeMap<>();
     private MembershipView view;
 
-    /// @param committee how many members vote on the next view
+    /// @param committeeSize how many members vote on the next view
     /// @param cut how many accusations remove a member; one if empty
     public AccusationTable(
-            MonitoringRings rings, int committee, Optional<Cut> cut, MembershipView view) {
+            MonitoringRings rings, int committeeSize, Optional<Cut> cut, MembershipView view) {
         this.rings = rings;
-        this.committee = committee;
+        this.committeeSize = committeeSize;
         this.cut = cut;
         this.view = view;
     }
@@ -42,15 +43,15 @@ public final class AccusationTable {
     /// Applies a gossiped event.
     ///
     /// @return whether the event was new and should be forwarded
-    public boolean hear(MembershipGossip news) {
+    public boolean apply(MembershipGossip news) {
         return switch (news) {
             case Accusation accusation -> accuse(accusation);
             case Note(var member, var number, var rings) -> {
                 if (!isNew(member, number)) {
                     yield false;
                 }
-                notes.put(member, number);
-                disabled.put(member, rings);
+                noteNumbers.put(member, number);
+                disabledRingMasks.put(member, rings);
                 accused.remove(member);
                 yield true;
             }
@@ -58,14 +59,14 @@ public final class AccusationTable {
                 if (!isNew(join.member(), join.note())) {
                     yield false;
                 }
-                notes.put(join.member(), join.note());
+                noteNumbers.put(join.member(), join.note());
                 accused.remove(join.member());
                 joining.put(join.member(), join);
                 yield true;
             }
             case Vote(var member, var number, var round, var change) ->
                     number == view.number()
-                            && view.committee(committee).contains(member)
+                            && view.committee(committeeSize).contains(member)
                             && votes.computeIfAbsent(round, _ -> new HashMap<>())
                                             .putIfAbsent(member, change)
                                     == null;
@@ -73,16 +74,16 @@ public final class AccusationTable {
     }
 
     private boolean isNew(int member, long note) {
-        return note > note(member);
+        return note > latestNoteNumber(member);
     }
 
     private boolean accuse(Accusation said) {
         int member = said.member();
         boolean counts =
                 view.contains(member)
-                        && said.note() == note(member)
+                        && said.note() == latestNoteNumber(member)
                         && !isDisabled(member, said.ring())
-                        && rings.watched(said.ring(), said.by(), view) == member
+                        && rings.monitoredMember(said.ring(), said.by(), view) == member
                         && view.contains(said.by());
         boolean isKnown =
                 accusation(member, said.ring())
@@ -100,13 +101,13 @@ public final class AccusationTable {
     }
 
     /// The sequence number of a member's latest note or join request.
-    public long note(int member) {
-        return notes.getOrDefault(member, 0L);
+    public long latestNoteNumber(int member) {
+        return noteNumbers.getOrDefault(member, 0L);
     }
 
     /// Whether a member cannot be accused on a ring.
     public boolean isDisabled(int member, int ring) {
-        return (disabled.getOrDefault(member, 0L) >> ring & 1) != 0;
+        return (disabledRingMasks.getOrDefault(member, 0L) >> ring & 1) != 0;
     }
 
     /// Whether a member has an accusation that it has not rebutted.
@@ -131,7 +132,7 @@ public final class AccusationTable {
     }
 
     /// The members whose accusations have gone unrebutted for `rebuttal` rounds.
-    public List<Integer> lost(long round, int rebuttal) {
+    public List<Integer> unrebuttedMembers(long round, int rebuttal) {
         if (accused.isEmpty()) {
             return List.of();
         }
@@ -143,22 +144,22 @@ public final class AccusationTable {
                 lost.put(member, all.size());
             }
         });
-        return cut.map(it -> it.leaving(lost)).orElse(List.copyOf(lost.keySet()));
+        return cut.map(it -> it.membersToRemove(lost)).orElse(List.copyOf(lost.keySet()));
     }
 
     /// The view change that this member proposes: remove the members with expired accusations, and
     /// add those that asked to join.
-    public ViewChange wanted(long round, int rebuttal) {
+    public ViewChange proposedChange(long round, int rebuttal) {
         if (accused.isEmpty() && joining.isEmpty()) {
             return ViewChange.NONE;
         }
-        return new ViewChange(lost(round, rebuttal), List.copyOf(joining.values()));
+        return new ViewChange(unrebuttedMembers(round, rebuttal), List.copyOf(joining.values()));
     }
 
     /// The change for which a committee majority voted in one round, at least `finalise` rounds
     /// ago.
-    public Optional<ViewChange> decided(long round, int finalise) {
-        int needed = view.committee(committee).size() / 2 + 1;
+    public Optional<ViewChange> decidedChange(long round, int finalise) {
+        int needed = view.committee(committeeSize).size() / 2 + 1;
         for (var ballot : votes.headMap(round - finalise, true).values()) {
             var counts = new HashMap<ViewChange, Integer>(); // looked up, never iterated
             for (var change : ballot.values()) {
@@ -171,13 +172,13 @@ public final class AccusationTable {
     }
 
     /// Moves to a new view, and drops the state that the view makes obsolete.
-    public void follow(MembershipView next) {
+    public void installView(MembershipView next) {
         view = next;
         votes.clear();
-        disabled.clear();
+        disabledRingMasks.clear();
         accused.keySet().removeIf(member -> !next.contains(member));
         for (var joiner : next.change().joined()) {
-            notes.merge(joiner.member(), joiner.note(), Math::max);
+            noteNumbers.merge(joiner.member(), joiner.note(), Math::max);
         }
         joining.values()
                 .removeIf(join ->
@@ -185,11 +186,11 @@ public final class AccusationTable {
     }
 
     /// Clears everything but the view, after a crash.
-    public void forget() {
-        notes.clear();
+    public void clear() {
+        noteNumbers.clear();
         accused.clear();
         joining.clear();
         votes.clear();
-        disabled.clear();
+        disabledRingMasks.clear();
     }
 }

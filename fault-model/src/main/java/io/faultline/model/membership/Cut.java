@@ -31,7 +31,7 @@ public record Cut(
     /// Returns the members to remove now.
     ///
     /// @param accusations the number of rings on which each member is accused
-    public List<Integer> leaving(SortedMap<Integer, Integer> accusations) {
+    public List<Integer> membersToRemove(SortedMap<Integer, Integer> accusations) {
         boolean isUnstable =
                 accusations.values().stream().anyMatch(count -> count >= low && count < high);
         return isUnstable

@@ -7,38 +7,38 @@ import java.util.List;
 /// the buffer for a number of rounds that is logarithmic in the group size.
 public final class GossipBuffer {
 
-    private final int lasts;
+    private final int retentionRounds;
     private final List<Item> items = new ArrayList<>();
-    private List<MembershipGossip> told = List.of();
+    private List<MembershipGossip> eventsToSend = List.of();
 
-    private record Item(MembershipGossip news, long until) {}
+    private record Item(MembershipGossip event, long until) {}
 
     /// @param members the size of the group
     public GossipBuffer(int members) {
-        this.lasts = Integer.SIZE - Integer.numberOfLeadingZeros(members) + 2;
+        this.retentionRounds = Integer.SIZE - Integer.numberOfLeadingZeros(members) + 2;
     }
 
     /// Adds an event, starting in the given round.
     public void add(MembershipGossip news, long round) {
-        items.removeIf(item -> item.news.equals(news));
-        items.add(new Item(news, round + lasts));
-        told = items.stream().map(Item::news).toList();
+        items.removeIf(item -> item.event.equals(news));
+        items.add(new Item(news, round + retentionRounds));
+        eventsToSend = items.stream().map(Item::event).toList();
     }
 
     /// Starts a round, and drops the expired events.
-    public void turn(long round) {
+    public void startRound(long round) {
         if (!items.isEmpty() && items.removeIf(item -> item.until <= round)) {
-            told = items.stream().map(Item::news).toList();
+            eventsToSend = items.stream().map(Item::event).toList();
         }
     }
 
     /// The events to send now.
-    public List<MembershipGossip> told() {
-        return told;
+    public List<MembershipGossip> eventsToSend() {
+        return eventsToSend;
     }
 
-    public void forget() {
+    public void clear() {
         items.clear();
-        told = List.of();
+        eventsToSend = List.of();
     }
 }

@@ -4,18 +4,18 @@ package io.faultline.model.membership;
 /// in committees.
 public final class Hash {
 
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+    private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
     private Hash() {}
 
     public static long of(long one, long other) {
-        return mixed(mixed(one) + other * GOLDEN);
+        return mix(mix(one) + other * GOLDEN_GAMMA);
     }
 
     /// SplitMix64 (Steele, Lea and Flood, *Fast splittable pseudorandom number generators*, OOPSLA
     /// 2014): every bit of the result depends on every bit of the argument.
-    public static long mixed(long value) {
-        long z = value + GOLDEN;
+    public static long mix(long value) {
+        long z = value + GOLDEN_GAMMA;
         z = (z ^ z >>> 30) * 0xBF58476D1CE4E5B9L;
         z = (z ^ z >>> 27) * 0x94D049BB133111EBL;
         return z ^ z >>> 31;

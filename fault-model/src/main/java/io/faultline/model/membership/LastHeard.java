@@ -13,26 +13,26 @@ public final class LastHeard {
     }
 
     /// Marks every member as heard now, which restarts all timeouts.
-    public void all(long now) {
+    public void markAllHeard(long now) {
         Arrays.fill(times, now);
     }
 
-    public void from(int member, long now) {
+    public void markHeard(int member, long now) {
         times[member] = now;
     }
 
     /// When a member was last heard.
-    public long of(int member) {
+    public long timeOf(int member) {
         return times[member];
     }
 
     /// Counts the members heard within the given time.
-    public int within(long silence, long now) {
+    public int countHeardWithin(long silence, long now) {
         return (int) Arrays.stream(times).filter(last -> now - last <= silence).count();
     }
 
     /// The shortest period up to now in which the given number of members were heard.
-    public long since(int members, long now) {
+    public long timeSinceHeardFrom(int members, long now) {
         var sorted = times.clone();
         Arrays.sort(sorted);
         return now - sorted[sorted.length - members];

@@ -19,7 +19,7 @@ public final class MembershipView {
     private final long number;
     private final BitSet members;
     private final ViewChange change;
-    private final Map<LeaderOrder, Lead> leads = new EnumMap<>(LeaderOrder.class);
+    private final Map<LeaderOrder, Lead> leadersByOrder = new EnumMap<>(LeaderOrder.class);
     private List<Integer> committee = List.of();
     private MembershipView next;
 
@@ -40,7 +40,7 @@ public final class MembershipView {
         members.set(0, size);
         var first = new MembershipView(1, members, ViewChange.NONE);
         for (var order : LeaderOrder.values()) {
-            first.leads.put(order, new Lead(order.first(members, 1), 1));
+            first.leadersByOrder.put(order, new Lead(order.first(members, 1), 1));
         }
         return first;
     }
@@ -48,21 +48,21 @@ public final class MembershipView {
     /// Returns the successor view after a change. Removing a non-member has no effect.
     public MembershipView next(ViewChange change) {
         if (next == null || !next.change.equals(change)) {
-            next = changed(change);
+            next = createSuccessor(change);
         }
         return next;
     }
 
-    private MembershipView changed(ViewChange change) {
+    private MembershipView createSuccessor(ViewChange change) {
         var rest = (BitSet) members.clone();
         change.left().forEach(rest::clear);
         change.joined().forEach(joiner -> rest.set(joiner.member()));
         var changed = new MembershipView(number + 1, rest, change);
-        leads.forEach((order, before) -> {
+        leadersByOrder.forEach((order, before) -> {
             int first = order.first(rest, changed.number);
             boolean isNew = change.joined().stream().anyMatch(it -> it.member() == first);
             boolean goesOn = first == before.member() && !isNew;
-            changed.leads.put(order, goesOn ? before : new Lead(first, changed.number));
+            changed.leadersByOrder.put(order, goesOn ? before : new Lead(first, changed.number));
         });
         return changed;
     }
@@ -91,15 +91,15 @@ public final class MembershipView {
     }
 
     /// The members that are missing from another view, in ascending order.
-    public IntStream without(MembershipView other) {
+    public IntStream membersNotIn(MembershipView other) {
         var rest = (BitSet) members.clone();
         rest.andNot(other.members);
         return rest.stream();
     }
 
     /// The leader under an order; its member is -1 if the view is empty.
-    public Lead lead(LeaderOrder order) {
-        return leads.get(order);
+    public Lead leader(LeaderOrder order) {
+        return leadersByOrder.get(order);
     }
 
     /// Returns the voting committee: up to `most` members, those with the smallest hashes of their
@@ -121,7 +121,7 @@ public final class MembershipView {
 
     /// Whether this view supersedes another. The higher number wins; between conflicting views of
     /// one number, the larger wins, and then the one with the lower members.
-    public boolean isAfter(MembershipView other) {
+    public boolean supersedes(MembershipView other) {
         if (number != other.number || members.equals(other.members)) {
             return number > other.number;
         }

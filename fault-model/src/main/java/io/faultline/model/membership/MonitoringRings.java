@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 public final class MonitoringRings {
 
     private final int[][] members;
-    private final int[][] places;
+    private final int[][] positions;
 
     /// @param size the number of possible members
     /// @param seed determines the permutations
     public MonitoringRings(int size, int rings, long seed) {
         members = new int[rings][];
-        places = new int[rings][size];
+        positions = new int[rings][size];
         for (int ring = 0; ring < rings; ring++) {
             long salt = Hash.of(seed, ring);
             var order = new ArrayList<Integer>(size);
@@ -31,7 +31,7 @@ public final class MonitoringRings {
                             .thenComparing(Comparator.naturalOrder()));
             members[ring] = order.stream().mapToInt(Integer::intValue).toArray();
             for (int place = 0; place < size; place++) {
-                places[ring][members[ring][place]] = place;
+                positions[ring][members[ring][place]] = place;
             }
         }
     }
@@ -42,18 +42,18 @@ public final class MonitoringRings {
     }
 
     /// Returns the member that `by` monitors on a ring, or -1 if the view has no other member.
-    public int watched(int ring, int by, MembershipView view) {
+    public int monitoredMember(int ring, int by, MembershipView view) {
         return next(ring, by, view, 1);
     }
 
     /// Returns the monitor of a member on a ring, or -1 if the view has no other member.
-    public int watcher(int ring, int member, MembershipView view) {
+    public int monitorOf(int ring, int member, MembershipView view) {
         return next(ring, member, view, members[ring].length - 1);
     }
 
     private int next(int ring, int from, MembershipView view, int step) {
         var order = members[ring];
-        int place = places[ring][from];
+        int place = positions[ring][from];
         for (int passed = 1; passed < order.length; passed++) {
             place = (place + step) % order.length;
             if (view.contains(order[place])) {

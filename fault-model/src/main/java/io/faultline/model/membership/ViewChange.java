@@ -15,7 +15,7 @@ public record ViewChange(List<Integer> left, List<MembershipGossip.Join> joined)
         joined = List.copyOf(joined);
     }
 
-    public boolean isNone() {
+    public boolean isEmpty() {
         return left.isEmpty() && joined.isEmpty();
     }
 }

@@ -13,17 +13,17 @@ public final class VoteTally {
 
     private final long view;
     private final List<Integer> committee;
-    private final int needed;
+    private final int votesNeeded;
     private final Set<Integer> voters = new HashSet<>(); // counted, never iterated
-    private int yes;
+    private int yesVotes;
 
     /// @param view the number of the view in which the proposal was made
     /// @param committee the members that may vote
-    /// @param needed how many equal votes decide
-    public VoteTally(long view, List<Integer> committee, int needed) {
+    /// @param votesNeeded how many equal votes decide
+    public VoteTally(long view, List<Integer> committee, int votesNeeded) {
         this.view = view;
         this.committee = committee;
-        this.needed = needed;
+        this.votesNeeded = votesNeeded;
     }
 
     /// Counts a vote.
@@ -31,17 +31,17 @@ public final class VoteTally {
     /// @return the decision, if one has been reached
     public Optional<Boolean> vote(int member, long view, boolean isYes) {
         if (view == this.view && committee.contains(member) && voters.add(member)) {
-            yes += isYes ? 1 : 0;
+            yesVotes += isYes ? 1 : 0;
         }
         return decision();
     }
 
     /// The decision, if one has been reached.
     public Optional<Boolean> decision() {
-        if (yes >= needed) {
+        if (yesVotes >= votesNeeded) {
             return Optional.of(true);
         }
-        return voters.size() - yes >= needed ? Optional.of(false) : Optional.empty();
+        return voters.size() - yesVotes >= votesNeeded ? Optional.of(false) : Optional.empty();
     }
 
     /// The number of valid votes.

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 final class BucketHandover {
 
     final Proposal proposal;
-    final long since;
+    final long startedAt;
     boolean isCommitted;
 
     final SortedSet<PartitionId> awaited = new TreeSet<>();
@@ -23,12 +23,12 @@ final class BucketHandover {
     /// Whether a timeout counts as success.
     boolean isAssumedDone;
 
-    Optional<Timer> patience = Optional.empty();
+    Optional<Timer> timeoutTimer = Optional.empty();
 
-    /// @param since when the migration was requested, in nanoseconds of virtual time
-    BucketHandover(Proposal proposal, long since) {
+    /// @param startedAt when the migration was requested, in nanoseconds of virtual time
+    BucketHandover(Proposal proposal, long startedAt) {
         this.proposal = proposal;
-        this.since = since;
+        this.startedAt = startedAt;
         awaitAll();
     }
 
@@ -43,14 +43,14 @@ final class BucketHandover {
     /// Awaits a response from every other shard that will own or replicate the bucket.
     void awaitAll() {
         proposal.bucket()
-                .parties()
+                .involvedShards()
                 .filter(it -> !it.equals(proposal.owner()))
                 .forEach(awaited::add);
     }
 
     void forgetAnswers() {
-        patience.ifPresent(Timer::cancel);
-        patience = Optional.empty();
+        timeoutTimer.ifPresent(Timer::cancel);
+        timeoutTimer = Optional.empty();
         isBeingDecided = false;
         awaited.clear();
     }

@@ -51,27 +51,27 @@ public final class Holder extends Actor {
     private final Partition partition;
     private final PartitionId id;
     private final Migration settings;
-    private final List<Holder> all;
+    private final List<Holder> allHolders;
     private final MigrationStore shelf;
-    private final SortedMap<Integer, Long> served = new TreeMap<>(); // in which epoch
-    private long numbers;
-    private long proposed;
-    private long told;
+    private final SortedMap<Integer, Long> servedEpochs = new TreeMap<>(); // in which epoch
+    private long proposalCount;
+    private long lastProposedEpoch;
+    private long assignmentVersion;
 
-    /// @param all the holders of all shards, in rank order; complete by the start of the run
+    /// @param allHolders the holders of all shards, in rank order; complete by the start of the run
     Holder(
             Partition partition,
             Migration settings,
             List<Bucket> buckets,
-            List<Holder> all,
+            List<Holder> allHolders,
             BucketCopyCounter copies) {
         super(partition.id() + ".holder", partition.host());
         this.partition = partition;
         this.id = partition.id();
         this.settings = settings;
-        this.all = all;
+        this.allHolders = allHolders;
         this.shelf = new MigrationStore(id, buckets, copies);
-        shelf.owned().forEach(bucket -> served.put(bucket.id(), bucket.epoch()));
+        shelf.owned().forEach(bucket -> servedEpochs.put(bucket.id(), bucket.epoch()));
     }
 
     /// The shard whose buckets this actor stores.
@@ -96,29 +96,30 @@ public final class Holder extends Actor {
 
     /// Starts the periodic random migrations, if they are configured.
     public void start() {
-        awaitNext();
+        scheduleRandomMigration();
     }
 
     // Migration requests.
 
-    private void awaitNext() {
+    private void scheduleRandomMigration() {
         settings.every()
                 .ifPresent(every -> {
                     long nanos = every.sampleNanos(Kronos.random("migration.every/" + id));
-                    timer(nanos, Turn.TIMER.of(id), whileUp(this::handSomethingOver));
+                    timer(nanos, Turn.TIMER.of(id), whileUp(this::migrateRandomBucket));
                 });
     }
 
     /// Migrates a random bucket to a random other shard.
-    private void handSomethingOver() {
-        var free = served.keySet().stream().filter(bucket -> !shelf.isLocked(bucket)).toList();
-        if (!free.isEmpty() && all.size() > 1 && !host().isLeaving()) {
+    private void migrateRandomBucket() {
+        var free =
+                servedEpochs.keySet().stream().filter(bucket -> !shelf.isLocked(bucket)).toList();
+        if (!free.isEmpty() && allHolders.size() > 1 && !host().isLeaving()) {
             var random = Kronos.random("migration.choice/" + id);
             int bucket = free.get(random.nextInt(free.size()));
-            int step = 1 + random.nextInt(all.size() - 1);
-            handOver(bucket, new PartitionId((id.rank() + step) % all.size()));
+            int step = 1 + random.nextInt(allHolders.size() - 1);
+            handOver(bucket, new PartitionId((id.rank() + step) % allHolders.size()));
         }
-        awaitNext();
+        scheduleRandomMigration();
     }
 
     /// Handles a request to migrate a bucket to another shard.
@@ -135,7 +136,7 @@ public final class Holder extends Actor {
     }
 
     /// A migration request, and how often it has found the bucket locked.
-    record Request(int bucket, PartitionId to, long since, int refusals) {}
+    record Request(int bucket, PartitionId to, long requestedAt, int refusals) {}
 
     private void lock(Request request) {
         int bucket = request.bucket;
@@ -145,13 +146,15 @@ public final class Holder extends Actor {
                 refuse(bucket, request.to, MigrationRefusalCause.ALREADY_MIGRATING);
                 return;
             }
-            var next = new Request(bucket, request.to, request.since, request.refusals + 1);
+            var next = new Request(bucket, request.to, request.requestedAt, request.refusals + 1);
             timer(settings.retry().toNanos(), Turn.TIMER.of(id), whileUp(() -> lock(next)));
         } else if (owned.isPresent()) {
             begin(owned.get(), request);
         } else {
             long now = host().clock().read();
-            boolean isDone = shelf.hasGiven(bucket, request.to, now, settings.remember().toNanos());
+            boolean isDone =
+                    shelf.wasRecentlyMigrated(
+                            bucket, request.to, now, settings.remember().toNanos());
             refuse(
                     bucket,
                     request.to,
@@ -169,54 +172,54 @@ public final class Holder extends Actor {
 
     private void begin(Bucket bucket, Request request) {
         var to = request.to;
-        var proposal = new Proposal(id, ++numbers, handedOver(bucket, to));
-        var handover = new BucketHandover(proposal, request.since);
+        var proposal = new Proposal(id, ++proposalCount, migratedBucket(bucket, to));
+        var handover = new BucketHandover(proposal, request.requestedAt);
         shelf.handovers.put(proposal.number(), handover);
         Kronos.observe(new MigrationBegun(bucket.id(), id, to, proposal.number()));
         if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
             tellAll(handover, other -> new Prepare(other, proposal));
-            long left = request.since + settings.total().toNanos() - Kronos.currentTime();
-            await(handover, Math.min(settings.phase().toNanos(), Math.max(0, left)));
+            long left = request.requestedAt + settings.total().toNanos() - Kronos.currentTime();
+            startTimeout(handover, Math.min(settings.phase().toNanos(), Math.max(0, left)));
         } else {
-            letGo(handover);
+            releaseOwnership(handover);
         }
     }
 
     /// The bucket after the migration. If the new owner held a replica, the old owner holds it now.
-    private Bucket handedOver(Bucket bucket, PartitionId to) {
+    private Bucket migratedBucket(Bucket bucket, PartitionId to) {
         var replicas = bucket.replicas().stream().map(it -> it.equals(to) ? id : it).toList();
         return new Bucket(
-                bucket.id(), bucket.entities(), after(bucket), to, replicas, Optional.empty());
+                bucket.id(), bucket.entities(), nextEpoch(bucket), to, replicas, Optional.empty());
     }
 
     /// Chooses the next epoch. If the policy allows two owners at once, each shard uses its own
     /// residue class of epochs, and never proposes one twice.
-    private long after(Bucket bucket) {
+    private long nextEpoch(Bucket bucket) {
         if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
             return bucket.epoch() + 1;
         }
-        long next = Math.max(bucket.epoch(), proposed) + 1;
-        proposed = next + Math.floorMod(id.rank() - next, all.size());
-        return proposed;
+        long next = Math.max(bucket.epoch(), lastProposedEpoch) + 1;
+        lastProposedEpoch = next + Math.floorMod(id.rank() - next, allHolders.size());
+        return lastProposedEpoch;
     }
 
     private interface Letter {
-        Message to(PartitionId other);
+        Message messageFor(PartitionId other);
     }
 
     private void tellAll(BucketHandover handover, Letter letter) {
         for (var other : handover.awaited) {
-            tell(other, letter.to(other));
+            tell(other, letter.messageFor(other));
         }
     }
 
     private void tell(PartitionId other, Message message) {
-        send(all.get(other.rank()), message);
+        send(allHolders.get(other.rank()), message);
     }
 
-    private void await(BucketHandover handover, long nanos) {
+    private void startTimeout(BucketHandover handover, long nanos) {
         long number = handover.proposal.number();
-        handover.patience =
+        handover.timeoutTimer =
                 Optional.of(whileUp(nanos, Turn.TIMER.of(id), () -> this.waitedEnough(number)));
     }
 
@@ -226,13 +229,13 @@ public final class Holder extends Actor {
         if (handover.isAssumedDone) {
             finish(handover);
         } else if (handover.isCommitted && settings.policy() == CommitPolicy.PRESUMED_ABORT) {
-            tellOfCommit(handover);
+            sendCommit(handover);
         } else {
             abort(handover, AbortCause.TIMEOUT);
         }
     }
 
-    private void promised(PartitionId by, long number) {
+    private void onYesVote(PartitionId by, long number) {
         var handover = shelf.handovers.get(number);
         if (handover == null || handover.isCommitted || handover.isBeingDecided) {
             return;
@@ -242,27 +245,27 @@ public final class Holder extends Actor {
             handover.forgetAnswers();
             handover.isBeingDecided = true;
             long nanos = settings.write().sampleNanos(Kronos.random("migration.write/" + id));
-            host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> decided(number)));
+            host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> onCommitPersisted(number)));
         }
     }
 
     /// Continues after the commit decision is persisted.
-    private void decided(long number) {
+    private void onCommitPersisted(long number) {
         var handover = shelf.handovers.get(number);
         Kronos.observe(new MigrationCommitted(handover.bucket().id(), id, handover.to(), number));
         handover.awaitAll();
-        letGo(handover);
+        releaseOwnership(handover);
     }
 
-    private void letGo(BucketHandover handover) {
+    private void releaseOwnership(BucketHandover handover) {
         handover.isCommitted = true;
-        serve();
-        tellOfCommit(handover);
+        updateServedBuckets();
+        sendCommit(handover);
     }
 
-    private void tellOfCommit(BucketHandover handover) {
+    private void sendCommit(BucketHandover handover) {
         tellAll(handover, other -> new Commit(other, handover.proposal));
-        await(handover, settings.phase().toNanos());
+        startTimeout(handover, settings.phase().toNanos());
     }
 
     private void abort(BucketHandover handover, AbortCause cause) {
@@ -276,12 +279,12 @@ public final class Holder extends Actor {
             handover.awaitAll();
             tellAll(handover, other -> new Abort(other, proposal));
         } else {
-            serve();
+            updateServedBuckets();
         }
-        stopIfItHasTo();
+        stopIfLeaving();
     }
 
-    private void done(PartitionId by, long number) {
+    private void onCommitAck(PartitionId by, long number) {
         var handover = shelf.handovers.get(number);
         if (handover != null && handover.isCommitted) {
             handover.awaited.remove(by);
@@ -293,15 +296,15 @@ public final class Holder extends Actor {
 
     private void finish(BucketHandover handover) {
         handover.forgetAnswers();
-        shelf.given(handover, host().clock().read());
+        shelf.completeHandover(handover, host().clock().read());
         Kronos.observe(
                 new MigrationFinished(
                         handover.bucket().id(),
                         id,
                         handover.to(),
                         handover.proposal.number(),
-                        Duration.ofNanos(Kronos.currentTime() - handover.since)));
-        stopIfItHasTo();
+                        Duration.ofNanos(Kronos.currentTime() - handover.startedAt)));
+        stopIfLeaving();
     }
 
     // Incoming migrations.
@@ -313,37 +316,37 @@ public final class Holder extends Actor {
         }
         switch (said) {
             case Prepare(_, var proposal) -> prepare(proposal);
-            case Promise(_, var by, var number) -> promised(by, number);
-            case Commit(_, var proposal) -> doAsDecided(proposal);
+            case Promise(_, var by, var number) -> onYesVote(by, number);
+            case Commit(_, var proposal) -> applyCommit(proposal);
             case Abort(_, var proposal) -> {
-                var pledge = shelf.pledges.get(proposal.bucket().id());
+                var pledge = shelf.preparedMigrations.get(proposal.bucket().id());
                 if (pledge != null && pledge.proposal.equals(proposal)) {
-                    forget(pledge);
+                    abortPrepared(pledge);
                 }
             }
-            case Done(_, var by, var number) -> done(by, number);
-            case Inquiry(_, var by, var proposal) -> answer(by, proposal);
+            case Done(_, var by, var number) -> onCommitAck(by, number);
+            case Inquiry(_, var by, var proposal) -> answerInquiry(by, proposal);
         }
     }
 
     private void prepare(Proposal proposal) {
         long nanos = settings.prepare().sampleNanos(Kronos.random("migration.prepare/" + id));
-        host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> prepared(proposal)));
+        host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> onPreparePersisted(proposal)));
     }
 
     /// Votes yes, after the bucket's copy and the vote are persisted.
-    private void prepared(Proposal proposal) {
+    private void onPreparePersisted(Proposal proposal) {
         var bucket = proposal.bucket();
         if (shelf.isKnown(bucket)) {
             return;
         }
-        var before = Optional.ofNullable(shelf.pledges.get(bucket.id()));
-        if (before.filter(pledge -> !pledge.isOvertakenBy(proposal)).isPresent()) {
+        var before = Optional.ofNullable(shelf.preparedMigrations.get(bucket.id()));
+        if (before.filter(pledge -> !pledge.isSupersededBy(proposal)).isPresent()) {
             return;
         }
-        before.ifPresent(this::forget);
+        before.ifPresent(this::abortPrepared);
         var pledge = new PreparedMigration(proposal, Kronos.currentTime());
-        if (shelf.promise(pledge)) {
+        if (shelf.storePrepared(pledge)) {
             Kronos.observe(new BucketCopied(bucket.id(), id));
         }
         Kronos.observe(new MigrationPromised(bucket.id(), id, proposal.owner(), proposal.number()));
@@ -362,17 +365,17 @@ public final class Holder extends Actor {
 
     /// Asks the owner for the outcome of a migration that is still in doubt.
     public void inquire(PreparedMigration pledge) {
-        ask(pledge);
+        sendInquiry(pledge);
     }
 
-    private void ask(PreparedMigration pledge) {
+    private void sendInquiry(PreparedMigration pledge) {
         var owner = pledge.proposal.owner();
         tell(owner, new Inquiry(owner, id, pledge.proposal));
         awaitOutcome(pledge);
     }
 
     /// Responds to an inquiry. A migration without a record is presumed aborted.
-    private void answer(PartitionId by, Proposal proposal) {
+    private void answerInquiry(PartitionId by, Proposal proposal) {
         var handover = shelf.handovers.get(proposal.number());
         if (handover == null) {
             tell(by, new Abort(by, proposal));
@@ -381,32 +384,32 @@ public final class Holder extends Actor {
         }
     }
 
-    private void forget(PreparedMigration pledge) {
+    private void abortPrepared(PreparedMigration pledge) {
         shelf.release(pledge);
-        settled(pledge.proposal, pledge.since, MigrationOutcome.ABORTED);
+        observeOutcome(pledge.proposal, pledge.preparedAt, MigrationOutcome.ABORTED);
     }
 
-    private void doAsDecided(Proposal proposal) {
+    private void applyCommit(Proposal proposal) {
         var bucket = proposal.bucket();
         if (shelf.isKnown(bucket)) {
             Kronos.observe(
                     new CommitRepeated(bucket.id(), id, proposal.owner(), proposal.number()));
         } else {
             var pledge =
-                    Optional.ofNullable(shelf.pledges.get(bucket.id()))
+                    Optional.ofNullable(shelf.preparedMigrations.get(bucket.id()))
                             .filter(it -> it.proposal.equals(proposal));
             shelf.store(bucket);
             pledge.ifPresent(shelf::release);
-            settled(
+            observeOutcome(
                     proposal,
-                    pledge.map(it -> it.since).orElse(Kronos.currentTime()),
+                    pledge.map(it -> it.preparedAt).orElse(Kronos.currentTime()),
                     MigrationOutcome.COMMITTED);
-            serve();
+            updateServedBuckets();
         }
         tell(proposal.owner(), new Done(proposal.owner(), id, proposal.number()));
     }
 
-    private void settled(Proposal proposal, long since, MigrationOutcome outcome) {
+    private void observeOutcome(Proposal proposal, long since, MigrationOutcome outcome) {
         Kronos.observe(
                 new MigrationSettled(
                         proposal.bucket().id(),
@@ -420,21 +423,21 @@ public final class Holder extends Actor {
     // Serving.
 
     /// Serves exactly the buckets that the shard owns.
-    private void serve() {
+    private void updateServedBuckets() {
         var owned = shelf.owned();
-        for (int bucket : List.copyOf(served.keySet())) {
+        for (int bucket : List.copyOf(servedEpochs.keySet())) {
             if (owned.stream().noneMatch(own -> own.id() == bucket)) {
-                Kronos.observe(new BucketReleased(bucket, id, served.remove(bucket)));
+                Kronos.observe(new BucketReleased(bucket, id, servedEpochs.remove(bucket)));
             }
         }
         for (var bucket : owned) {
-            Long before = served.put(bucket.id(), bucket.epoch());
+            Long before = servedEpochs.put(bucket.id(), bucket.epoch());
             if (before == null || before != bucket.epoch()) {
                 Kronos.observe(new BucketTaken(bucket.id(), id, bucket.epoch(), Duration.ZERO));
             }
         }
         int entities = owned.stream().mapToInt(Bucket::entities).sum();
-        send(partition, new Message.Assign(id, entities, ++told));
+        send(partition, new Message.Assign(id, entities, ++assignmentVersion));
     }
 
     // Node lifecycle.
@@ -442,7 +445,7 @@ public final class Holder extends Actor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        served.clear();
+        servedEpochs.clear();
         shelf.handovers.values().forEach(BucketHandover::forgetAnswers);
     }
 
@@ -459,7 +462,7 @@ public final class Holder extends Actor {
         return shelf.handovers.isEmpty();
     }
 
-    private void stopIfItHasTo() {
+    private void stopIfLeaving() {
         if (host().isLeaving()) {
             host().stopOnceDone(host().incarnation());
         }
@@ -475,15 +478,15 @@ public final class Holder extends Actor {
                 abort(handover, AbortCause.CRASH);
             } else if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
                 handover.awaitAll();
-                tellOfCommit(handover);
+                sendCommit(handover);
             } else {
                 handover.awaitAll();
                 handover.isAssumedDone = true;
-                await(handover, settings.phase().toNanos());
+                startTimeout(handover, settings.phase().toNanos());
             }
         }
-        shelf.pledges.values().forEach(this::ask);
-        serve();
-        awaitNext();
+        shelf.preparedMigrations.values().forEach(this::sendInquiry);
+        updateServedBuckets();
+        scheduleRandomMigration();
     }
 }

@@ -73,7 +73,7 @@ public record Migration(
     /// Returns the part that installs this protocol.
     ///
     /// @param spread the number of shards over which one shard's replicas are spread; default: all
-    public Part over(Optional<Integer> spread) {
+    public Part asPart(Optional<Integer> spread) {
         return context -> install(context, spread);
     }
 
@@ -83,7 +83,7 @@ public record Migration(
             var map = new BucketMap(context.topology(), spread, 0);
             var copies = new BucketCopyCounter();
             for (var partition : partitions) {
-                var buckets = map.of(partition.id());
+                var buckets = map.bucketsInvolving(partition.id());
                 holders.add(context.house(new Holder(partition, this, buckets, holders, copies)));
             }
         });

@@ -18,10 +18,10 @@ final class MigrationStore {
     private final BucketCopyCounter copies;
     private final SortedMap<Integer, Bucket> stored = new TreeMap<>();
     private final Map<Integer, Long> epochs = new HashMap<>(); // never iterated
-    private final Map<Integer, Gift> gifts = new HashMap<>(); // never iterated
+    private final Map<Integer, Gift> completedMigrations = new HashMap<>(); // never iterated
 
     /// The prepared incoming migrations, by bucket.
-    final SortedMap<Integer, PreparedMigration> pledges = new TreeMap<>();
+    final SortedMap<Integer, PreparedMigration> preparedMigrations = new TreeMap<>();
 
     /// The outgoing migrations, by proposal number.
     final SortedMap<Long, BucketHandover> handovers = new TreeMap<>();
@@ -47,13 +47,13 @@ final class MigrationStore {
     /// Stores the copy of a bucket for a prepared migration.
     ///
     /// @return whether the shard had no copy before
-    boolean promise(PreparedMigration pledge) {
+    boolean storePrepared(PreparedMigration pledge) {
         int bucket = pledge.proposal.bucket().id();
         boolean isNew = !hasCopy(bucket);
         if (isNew) {
             copies.add(bucket);
         }
-        pledges.put(bucket, pledge);
+        preparedMigrations.put(bucket, pledge);
         return isNew;
     }
 
@@ -61,7 +61,7 @@ final class MigrationStore {
     void release(PreparedMigration pledge) {
         pledge.forgetTimer();
         int bucket = pledge.proposal.bucket().id();
-        pledges.remove(bucket);
+        preparedMigrations.remove(bucket);
         if (!hasCopy(bucket)) {
             copies.remove(bucket);
         }
@@ -70,10 +70,10 @@ final class MigrationStore {
     /// Completes an outgoing migration. The stored bucket is unchanged if it has since come back.
     ///
     /// @param at the time on the node's clock
-    void given(BucketHandover handover, long at) {
+    void completeHandover(BucketHandover handover, long at) {
         var bucket = handover.bucket();
         handovers.remove(handover.proposal.number());
-        gifts.put(bucket.id(), new Gift(handover.to(), at));
+        completedMigrations.put(bucket.id(), new Gift(handover.to(), at));
         if (isKnown(bucket)) {
             return;
         }
@@ -88,8 +88,8 @@ final class MigrationStore {
     }
 
     /// Whether the bucket's last migration went to the given shard, less than `span` ago.
-    boolean hasGiven(int bucket, PartitionId to, long now, long span) {
-        var gift = gifts.get(bucket);
+    boolean wasRecentlyMigrated(int bucket, PartitionId to, long now, long span) {
+        var gift = completedMigrations.get(bucket);
         return gift != null && gift.to.equals(to) && now - gift.at < span;
     }
 
@@ -118,18 +118,18 @@ final class MigrationStore {
     }
 
     private boolean hasCopy(int bucket) {
-        return stored.containsKey(bucket) || pledges.containsKey(bucket);
+        return stored.containsKey(bucket) || preparedMigrations.containsKey(bucket);
     }
 
     /// Erases everything, when the disk is lost.
     void clear() {
         var all = new TreeMap<Integer, Object>(stored);
-        all.putAll(pledges);
+        all.putAll(preparedMigrations);
         stored.clear();
-        pledges.clear();
+        preparedMigrations.clear();
         handovers.clear();
         epochs.clear();
-        gifts.clear();
+        completedMigrations.clear();
         all.keySet().forEach(copies::remove);
     }
 }

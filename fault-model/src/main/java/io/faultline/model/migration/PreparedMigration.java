@@ -10,18 +10,18 @@ import java.util.Optional;
 final class PreparedMigration {
 
     final Proposal proposal;
-    final long since;
+    final long preparedAt;
     Optional<Timer> inquiry = Optional.empty();
 
-    /// @param since the time of the vote, in nanoseconds of virtual time
-    PreparedMigration(Proposal proposal, long since) {
+    /// @param preparedAt the time of the vote, in nanoseconds of virtual time
+    PreparedMigration(Proposal proposal, long preparedAt) {
         this.proposal = proposal;
-        this.since = since;
+        this.preparedAt = preparedAt;
     }
 
     /// Whether the owner has made a newer proposal for the same epoch, which implies that this one
     /// was aborted. A proposal for a later epoch implies nothing: this one may have committed.
-    boolean isOvertakenBy(Proposal other) {
+    boolean isSupersededBy(Proposal other) {
         return other.owner().equals(proposal.owner())
                 && other.bucket().epoch() == proposal.bucket().epoch()
                 && other.number() > proposal.number();

@@ -21,7 +21,7 @@ public sealed interface DetectorMessage extends Message {
     /// The message that the receiving shard sends in turn.
     ///
     /// @param partition the address of the receiving shard
-    Parcel next(Endpoint partition);
+    Parcel nextHop(Endpoint partition);
 
     /// A probe of whether a shard is alive.
     ///
@@ -31,13 +31,13 @@ public sealed interface DetectorMessage extends Message {
     record Question(PartitionId partition, List<Endpoint> back, long number, long asked)
             implements DetectorMessage {
         @Override
-        public Parcel next(Endpoint self) {
-            return homewards(partition, back, new NumberedHeartbeat(partition, number, asked));
+        public Parcel nextHop(Endpoint self) {
+            return routeResponse(partition, back, new NumberedHeartbeat(partition, number, asked));
         }
 
         /// The machine's response when the shard's process is not running.
         public Parcel refusal() {
-            return homewards(partition, back, new Refused(partition, number));
+            return routeResponse(partition, back, new Refused(partition, number));
         }
     }
 
@@ -47,7 +47,7 @@ public sealed interface DetectorMessage extends Message {
     record Favour(PartitionId partition, Endpoint there, Endpoint asker, long number, long asked)
             implements DetectorMessage {
         @Override
-        public Parcel next(Endpoint self) {
+        public Parcel nextHop(Endpoint self) {
             return new Parcel(there, new Question(partition, List.of(self, asker), number, asked));
         }
     }
@@ -56,12 +56,13 @@ public sealed interface DetectorMessage extends Message {
     record Relayed(PartitionId partition, List<Endpoint> back, Message answer)
             implements DetectorMessage {
         @Override
-        public Parcel next(Endpoint self) {
-            return homewards(partition, back, answer);
+        public Parcel nextHop(Endpoint self) {
+            return routeResponse(partition, back, answer);
         }
     }
 
-    private static Parcel homewards(PartitionId partition, List<Endpoint> back, Message answer) {
+    private static Parcel routeResponse(
+            PartitionId partition, List<Endpoint> back, Message answer) {
         var rest = back.subList(1, back.size());
         return new Parcel(
                 back.getFirst(), rest.isEmpty() ? answer : new Relayed(partition, rest, answer));

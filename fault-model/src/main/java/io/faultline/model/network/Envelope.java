@@ -37,7 +37,7 @@ public record Envelope(
     /// others.
     long delay(long least) {
         return message instanceof SocketMessage.Segment segment
-                ? segment.arrival(sentAt + least) - sentAt
+                ? segment.arrivalTime(sentAt + least) - sentAt
                 : least;
     }
 

@@ -20,11 +20,11 @@ public record NetworkView(SortedMap<Integer, Entry> entries) {
     /// @param isGone whether it has left since it last joined
     public record Entry(long version, boolean isGone) {
 
-        private Entry grow(Entry other) {
+        private Entry mergePreferringPresent(Entry other) {
             return new Entry(Math.max(version, other.version), isGone && other.isGone);
         }
 
-        private Entry renew(Entry other) {
+        private Entry mergeByVersion(Entry other) {
             return version == other.version
                     ? new Entry(version, isGone || other.isGone)
                     : version > other.version ? this : other;
@@ -64,7 +64,10 @@ public record NetworkView(SortedMap<Integer, Entry> entries) {
                 all.merge(
                         peer,
                         entry,
-                        (one, two) -> how == Merge.GROW_ONLY ? one.grow(two) : one.renew(two)));
+                        (one, two) ->
+                                how == Merge.GROW_ONLY
+                                        ? one.mergePreferringPresent(two)
+                                        : one.mergeByVersion(two)));
         return new NetworkView(all);
     }
 

@@ -32,14 +32,14 @@ public record OperationLog(List<Epoch> epochs, int length) {
     }
 
     /// Returns this log with a new, empty epoch.
-    public OperationLog begun(long number, int by) {
+    public OperationLog withNewEpoch(long number, int by) {
         var more = new ArrayList<>(epochs);
         more.add(new Epoch(number, by, length));
         return new OperationLog(more, length);
     }
 
     /// Returns this log with more operations in its last epoch.
-    public OperationLog longer(int operations) {
+    public OperationLog extendedBy(int operations) {
         return new OperationLog(epochs, length + operations);
     }
 
@@ -50,15 +50,15 @@ public record OperationLog(List<Epoch> epochs, int length) {
     }
 
     /// The length of the log at the end of the epoch with the given index.
-    public int end(int epoch) {
+    public int epochEnd(int epoch) {
         return epoch + 1 < epochs.size() ? epochs.get(epoch + 1).from() : length;
     }
 
     /// The length of the common prefix of both logs.
-    public int common(OperationLog other) {
+    public int commonPrefixLength(OperationLog other) {
         for (int i = Math.min(epochs.size(), other.epochs.size()) - 1; i >= 0; i--) {
             if (epochs.get(i).equals(other.epochs.get(i))) {
-                return Math.min(end(i), other.end(i));
+                return Math.min(epochEnd(i), other.epochEnd(i));
             }
         }
         return 0;

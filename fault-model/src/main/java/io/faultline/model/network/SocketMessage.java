@@ -6,14 +6,14 @@ import io.faultline.model.cluster.PartitionId;
 public sealed interface SocketMessage extends Message {
 
     /// Packets belong to no shard, and come first among the messages of one instant.
-    PartitionId NONE = new PartitionId(0);
+    PartitionId NO_SHARD = new PartitionId(0);
 
     /// No segment has been acknowledged yet.
-    long NOTHING = -1;
+    long NO_ACK = -1;
 
     @Override
     default PartitionId partition() {
-        return NONE;
+        return NO_SHARD;
     }
 
     /// The IPv4 address of the destination.
@@ -36,7 +36,7 @@ public sealed interface SocketMessage extends Message {
     ///
     /// @param from the source IPv4 address; `to` is the destination
     /// @param sequence the sequence number of the first byte
-    /// @param acknowledged the next sequence number that the sender expects; [#NOTHING] if none
+    /// @param acknowledged the next sequence number that the sender expects; [#NO_ACK] if none
     /// @param beyond the SACK blocks, as pairs of start and end (RFC 2018)
     /// @param window how many bytes the sender accepts from `acknowledged` on
     /// @param course keeps the segments of one direction in order
@@ -66,13 +66,13 @@ public sealed interface SocketMessage extends Message {
         }
 
         public boolean acknowledges() {
-            return acknowledged != NOTHING;
+            return acknowledged != NO_ACK;
         }
 
         /// Returns the arrival time in nanoseconds: `earliest`, or later to stay behind earlier
         /// segments.
-        long arrival(long earliest) {
-            return course.arrival(earliest);
+        long arrivalTime(long earliest) {
+            return course.arrivalTime(earliest);
         }
 
         @Override
@@ -99,11 +99,11 @@ public sealed interface SocketMessage extends Message {
     /// The network path of one direction of a connection. It keeps segments in FIFO order whatever
     /// their latencies, as routers do for one flow.
     final class Course {
-        private long last;
+        private long lastArrivalTime;
 
-        private long arrival(long earliest) {
-            last = Math.max(last, earliest);
-            return last;
+        private long arrivalTime(long earliest) {
+            lastArrivalTime = Math.max(lastArrivalTime, earliest);
+            return lastArrivalTime;
         }
     }
 }

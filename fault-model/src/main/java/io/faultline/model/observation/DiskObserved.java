@@ -19,7 +19,7 @@ public sealed interface DiskObserved extends OfPart {
     record AnswersForgotten(NodeId node, String journal, int answers) implements DiskObserved {
 
         /// Whether the lost data is election state: votes and log entries.
-        public boolean areOfMember() {
+        public boolean isElectionState() {
             return journal.endsWith(".election.journal");
         }
     }

@@ -9,12 +9,12 @@ import java.util.BitSet;
 /// The method and cost of bringing a peer's log in line with another. Depending on how far the logs
 /// have diverged, the transfer consists of operations, changed state entries or a full checkpoint.
 ///
-/// @param missed the number of operations that only the other log has
-/// @param sent the number of operations or entries to transfer
-record CatchUp(CatchUpBy by, int missed, int sent) {
+/// @param missedOperations the number of operations that only the other log has
+/// @param transferredItems the number of operations or entries to transfer
+record CatchUp(CatchUpBy method, int missedOperations, int transferredItems) {
 
     static CatchUp between(OperationLog from, OperationLog to, SharedLog settings) {
-        int common = from.common(to);
+        int common = from.commonPrefixLength(to);
         int missed = to.length() - common;
         int different = missed + from.length() - common;
         if (different <= settings.gap()) {
@@ -22,8 +22,8 @@ record CatchUp(CatchUpBy by, int missed, int sent) {
         }
         if (different <= settings.history()) {
             var changed = new BitSet();
-            change(changed, from, common, settings.entries());
-            change(changed, to, common, settings.entries());
+            markChangedEntries(changed, from, common, settings.entries());
+            markChangedEntries(changed, to, common, settings.entries());
             return new CatchUp(CatchUpBy.DELTAS, missed, changed.cardinality());
         }
         return new CatchUp(
@@ -33,11 +33,12 @@ record CatchUp(CatchUpBy by, int missed, int sent) {
     }
 
     /// Marks the state entries changed by the operations from position `first` on.
-    private static void change(BitSet changed, OperationLog log, int first, int entries) {
-        for (int i = log.epochs().size() - 1; i >= 0 && log.end(i) > first; i--) {
+    private static void markChangedEntries(
+            BitSet changed, OperationLog log, int first, int entries) {
+        for (int i = log.epochs().size() - 1; i >= 0 && log.epochEnd(i) > first; i--) {
             var epoch = log.epochs().get(i);
             long name = Hash.of(epoch.number(), epoch.by());
-            for (int number = Math.max(first, epoch.from()); number < log.end(i); number++) {
+            for (int number = Math.max(first, epoch.from()); number < log.epochEnd(i); number++) {
                 changed.set((int) Long.remainderUnsigned(Hash.of(name, number), entries));
             }
         }

@@ -36,28 +36,28 @@ import java.util.TreeMap;
 @Entity
 public final class LogReplica extends Actor implements Voter {
 
-    private static final int REQUESTS = 5;
-    private static final long FIRST_WAIT = Duration.ofMillis(100).toNanos();
-    private static final int LIE = 1_000_000;
+    private static final int MAX_REQUEST_ATTEMPTS = 5;
+    private static final long INITIAL_TIMEOUT_NANOS = Duration.ofMillis(100).toNanos();
+    private static final int FAKE_OPERATION_COUNT = 1_000_000;
 
     private final Peer peer;
     private final SharedLog settings;
     private final int index;
-    private List<LogReplica> all = List.of();
+    private List<LogReplica> allReplicas = List.of();
 
     // Durable state.
     private OperationLog log = OperationLog.EMPTY;
-    private long newest; // the number of the last epoch of which it knows
-    private int retreats;
+    private long newestEpoch; // the number of the last epoch of which it knows
+    private int rollbacks;
 
     // Volatile state.
     private Doing doing = Doing.WORK;
-    private boolean adds;
-    private boolean goesBack;
+    private boolean isAppending;
+    private boolean shouldRollBack;
     private final SortedMap<Integer, PeerSummary> summaries = new TreeMap<>();
     private int source;
     private long since;
-    private Optional<Timer> patience = Optional.empty();
+    private Optional<Timer> timeoutTimer = Optional.empty();
     private Optional<Runnable> lie = Optional.empty();
 
     private enum Doing {
@@ -85,68 +85,68 @@ public final class LogReplica extends Actor implements Voter {
     /// Sets the replicas of all peers, in node order.
     @NonEvent
     void meet(List<LogReplica> all) {
-        this.all = all;
+        this.allReplicas = all;
     }
 
     /// Starts the replica. After a crash, it first compares its log with the others.
     public void start() {
         if (host().isUp()) {
-            awaitNext();
+            scheduleAppend();
             if (host().incarnation() > 1) {
                 compare();
             }
         }
     }
 
-    private int in(Turn turn) {
+    private int priority(Turn turn) {
         return turn.of(new PartitionId(index));
     }
 
-    private NodeId name(int other) {
-        return all.get(other).host().id();
+    private NodeId nodeId(int other) {
+        return allReplicas.get(other).host().id();
     }
 
     private void tellOthers(PeerMessage message) {
         peer.group().stream()
                 .filter(other -> other != index)
-                .forEach(other -> send(all.get(other), message));
+                .forEach(other -> send(allReplicas.get(other), message));
     }
 
     // Appending.
 
-    private void awaitNext() {
+    private void scheduleAppend() {
         long period = settings.every().toNanos();
         long wait = period - host().clock().counted() % period;
-        whileUp(wait, in(Turn.DELIVERY), () -> this.add());
+        whileUp(wait, priority(Turn.DELIVERY), () -> this.add());
     }
 
     /// Appends the next operation, if this peer is the first of its group.
     public void add() {
         boolean addsNow = doing == Doing.WORK && peer.isFirst();
         if (addsNow) {
-            if (!adds) {
-                log = log.begun(++newest, index);
+            if (!isAppending) {
+                log = log.withNewEpoch(++newestEpoch, index);
             }
-            log = log.longer(1);
+            log = log.extendedBy(1);
             tellOthers(new PeerOperation(index, log));
         }
-        adds = addsNow;
-        awaitNext();
+        isAppending = addsNow;
+        scheduleAppend();
     }
 
     private void follow(int other, OperationLog theirs) {
-        newest = Math.max(newest, theirs.epoch());
-        int common = log.common(theirs);
+        newestEpoch = Math.max(newestEpoch, theirs.epoch());
+        int common = log.commonPrefixLength(theirs);
         if (doing != Doing.WORK || theirs.epoch() < log.epoch() || common == theirs.length()) {
             return;
         }
-        adds = false;
+        isAppending = false;
         if (common == log.length() && theirs.length() == common + 1) {
             log = theirs;
         } else {
             summaries.clear();
             since = Kronos.currentTime();
-            ask(other);
+            beginCatchUp(other);
         }
     }
 
@@ -159,13 +159,13 @@ public final class LogReplica extends Actor implements Voter {
             pause(Doing.COMPARE);
             since = Kronos.currentTime();
             summaries.clear();
-            summaries.put(index, new PeerSummary(index, log, retreats, peer.view(), false));
+            summaries.put(index, new PeerSummary(index, log, rollbacks, peer.view(), false));
             tellOthers(summary(true));
-            patience =
+            timeoutTimer =
                     Optional.of(
                             timer(
                                     settings.collect().toNanos(),
-                                    in(Turn.TIMER),
+                                    priority(Turn.TIMER),
                                     () -> this.heardEnough()));
         }
     }
@@ -173,30 +173,30 @@ public final class LogReplica extends Actor implements Voter {
     /// Starts a rollback to the last checkpoint that a quorum shares.
     @NonEvent
     void goBack() {
-        goesBack = true;
+        shouldRollBack = true;
         pause(Doing.WORK);
         compare();
     }
 
     private void pause(Doing next) {
-        patience.ifPresent(Timer::cancel);
-        patience = Optional.empty();
+        timeoutTimer.ifPresent(Timer::cancel);
+        timeoutTimer = Optional.empty();
         doing = next;
-        adds = false;
+        isAppending = false;
     }
 
     private PeerSummary summary(boolean asks) {
         lie.ifPresent(Runnable::run);
-        var said = lie.isPresent() ? log.longer(LIE) : log;
-        return new PeerSummary(index, said, retreats, peer.view(), asks);
+        var said = lie.isPresent() ? log.extendedBy(FAKE_OPERATION_COUNT) : log;
+        return new PeerSummary(index, said, rollbacks, peer.view(), asks);
     }
 
     private void compareWith(PeerSummary said) {
-        newest = Math.max(newest, said.log().epoch());
+        newestEpoch = Math.max(newestEpoch, said.log().epoch());
         peer.merge(said.view());
         if (said.asks()) {
-            send(all.get(said.peer()), summary(false));
-            int common = log.common(said.log());
+            send(allReplicas.get(said.peer()), summary(false));
+            int common = log.commonPrefixLength(said.log());
             if (common < log.length() && common < said.log().length()) {
                 compare();
             }
@@ -208,37 +208,37 @@ public final class LogReplica extends Actor implements Voter {
 
     /// Ends the collection of summaries, and rolls back or chooses a log.
     public void heardEnough() {
-        if (goesBack) {
-            goesBack = false;
-            retreat();
+        if (shouldRollBack) {
+            shouldRollBack = false;
+            rollBack();
         } else {
-            choose();
+            chooseLog();
         }
     }
 
-    private void choose() {
+    private void chooseLog() {
         var logs = new TreeMap<Integer, OperationLog>();
         summaries.forEach((other, said) -> logs.put(other, said.log()));
         int chosen = settings.choice().choose(logs);
         var theirs = logs.get(chosen);
-        Kronos.observe(new LogChosen(host().id(), name(chosen), theirs.length(), logs.size()));
-        if (log.common(theirs) == theirs.length()) {
+        Kronos.observe(new LogChosen(host().id(), nodeId(chosen), theirs.length(), logs.size()));
+        if (log.commonPrefixLength(theirs) == theirs.length()) {
             pause(Doing.WORK);
         } else {
-            ask(chosen);
+            beginCatchUp(chosen);
         }
     }
 
-    private void retreat() {
+    private void rollBack() {
         var reached = new ArrayList<Integer>();
-        summaries.values().forEach(said -> reached.add(log.common(said.log())));
+        summaries.values().forEach(said -> reached.add(log.commonPrefixLength(said.log())));
         reached.sort(null);
         boolean isPossible = reached.size() >= peer.needed();
         pause(Doing.WORK);
         if (isPossible) {
             int agreed = reached.get(reached.size() - peer.needed());
-            goOnWith(log.first(agreed - agreed % settings.checkpoint()));
-            retreats++;
+            adoptLog(log.first(agreed - agreed % settings.checkpoint()));
+            rollbacks++;
             compare();
         }
         peer.wentBack(isPossible);
@@ -246,32 +246,32 @@ public final class LogReplica extends Actor implements Voter {
 
     // Catching up.
 
-    private void ask(int other) {
+    private void beginCatchUp(int other) {
         pause(Doing.ASK);
         source = other;
-        request(1);
+        sendLogRequest(1);
     }
 
     /// Retries a log request that timed out.
     public void askAgain(int attempt) {
-        request(attempt);
+        sendLogRequest(attempt);
     }
 
-    private void request(int attempt) {
-        if (attempt > REQUESTS) {
+    private void sendLogRequest(int attempt) {
+        if (attempt > MAX_REQUEST_ATTEMPTS) {
             pause(Doing.WORK);
             return;
         }
-        send(all.get(source), new PeerLogRequest(index));
-        patience =
+        send(allReplicas.get(source), new PeerLogRequest(index));
+        timeoutTimer =
                 Optional.of(
                         timer(
-                                FIRST_WAIT << attempt - 1,
-                                in(Turn.TIMER),
+                                INITIAL_TIMEOUT_NANOS << attempt - 1,
+                                priority(Turn.TIMER),
                                 () -> this.askAgain(attempt + 1)));
     }
 
-    private void take(PeerLog sent) {
+    private void onLogReceived(PeerLog sent) {
         if (doing != Doing.ASK || sent.peer() != source) {
             return;
         }
@@ -283,20 +283,20 @@ public final class LogReplica extends Actor implements Voter {
                         && said.log().length() > sent.log().length();
         if (isLie) {
             peer.accuse(source);
-            choose();
+            chooseLog();
             return;
         }
-        if (log.common(sent.log()) == sent.log().length()) {
+        if (log.commonPrefixLength(sent.log()) == sent.log().length()) {
             pause(Doing.WORK);
             return;
         }
         pause(Doing.CATCH_UP);
         var way = CatchUp.between(log, sent.log(), settings);
-        patience =
+        timeoutTimer =
                 Optional.of(
                         host().work(
-                                        way.sent() * settings.apply().toNanos(),
-                                        in(Turn.DELIVERY),
+                                        way.transferredItems() * settings.apply().toNanos(),
+                                        priority(Turn.DELIVERY),
                                         whileUp(() -> caughtUp(sent, way))));
     }
 
@@ -306,34 +306,34 @@ public final class LogReplica extends Actor implements Voter {
             return;
         }
         pause(Doing.WORK);
-        goOnWith(sent.log());
+        adoptLog(sent.log());
         Kronos.observe(
                 new LogCaughtUp(
                         host().id(),
-                        name(sent.peer()),
-                        way.by(),
-                        way.missed(),
-                        way.sent(),
+                        nodeId(sent.peer()),
+                        way.method(),
+                        way.missedOperations(),
+                        way.transferredItems(),
                         Duration.ofNanos(Kronos.currentTime() - since)));
     }
 
-    private void goOnWith(OperationLog next) {
-        int common = log.common(next);
+    private void adoptLog(OperationLog next) {
+        int common = log.commonPrefixLength(next);
         for (int i = 0; i < log.epochs().size(); i++) {
             var epoch = log.epochs().get(i);
             int first = Math.max(common, epoch.from());
-            if (first < log.end(i)) {
+            if (first < log.epochEnd(i)) {
                 Kronos.observe(
                         new OperationsDiscarded(
                                 host().id(),
-                                name(epoch.by()),
+                                nodeId(epoch.by()),
                                 epoch.number(),
                                 first + 1,
-                                log.end(i)));
+                                log.epochEnd(i)));
             }
         }
         log = next;
-        newest = Math.max(newest, next.epoch());
+        newestEpoch = Math.max(newestEpoch, next.epoch());
     }
 
     // Incoming messages.
@@ -350,8 +350,8 @@ public final class LogReplica extends Actor implements Voter {
             case PeerOperation(var other, var theirs) -> follow(other, theirs);
             case PeerSummary summary -> compareWith(summary);
             case PeerLogRequest(var other) ->
-                    send(all.get(other), new PeerLog(index, log, retreats));
-            case PeerLog sent -> take(sent);
+                    send(allReplicas.get(other), new PeerLog(index, log, rollbacks));
+            case PeerLog sent -> onLogReceived(sent);
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
         }
     }
@@ -361,10 +361,10 @@ public final class LogReplica extends Actor implements Voter {
     @NonEvent
     public Runnable lie(int times, Runnable takesEffect) {
         lie = Optional.of(takesEffect);
-        return this::tellTheTruth;
+        return this::stopLying;
     }
 
-    private void tellTheTruth() {
+    private void stopLying() {
         lie = Optional.empty();
     }
 
@@ -374,7 +374,7 @@ public final class LogReplica extends Actor implements Voter {
     @NonEvent
     public void nodeCrashed() {
         pause(Doing.WORK);
-        goesBack = false;
+        shouldRollBack = false;
         summaries.clear();
     }
 
@@ -388,6 +388,6 @@ public final class LogReplica extends Actor implements Voter {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        Kronos.after(0, in(Turn.DELIVERY), () -> this.start());
+        Kronos.after(0, priority(Turn.DELIVERY), () -> this.start());
     }
 }

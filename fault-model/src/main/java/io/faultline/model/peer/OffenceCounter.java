@@ -19,7 +19,7 @@ final class OffenceCounter {
     }
 
     /// Drops the strikes older than the given time.
-    void forget(long before) {
+    void expireBefore(long before) {
         times.values().forEach(those -> those.removeIf(time -> time < before));
     }
 

@@ -48,37 +48,37 @@ import java.util.Set;
 @Entity
 public final class Peer extends Actor implements CorruptibleMonitor {
 
-    private static final long HOUSEKEEPING = Duration.ofSeconds(30).toNanos();
-    private static final long FIRST_WAIT = Duration.ofMillis(100).toNanos();
-    private static final int PROBES = 3;
+    private static final long HOUSEKEEPING_PERIOD_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long PROBE_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
+    private static final int PROBES_PER_PEER = 3;
 
     private final Peers settings;
     private final int index;
-    private final LastHeard heard;
-    private List<Peer> all = List.of();
+    private final LastHeard lastHeard;
+    private List<Peer> allPeers = List.of();
 
     // Durable state: the membership view, and the peers excluded permanently.
     private NetworkView view;
     private final BitSet banished = new BitSet();
-    private long said;
+    private long accusationCount;
 
     // Volatile state: the groups excluded for now, the groups given up on, and the open incidents.
-    private final List<BitSet> apart = new ArrayList<>();
-    private final List<BitSet> givenUp = new ArrayList<>();
+    private final List<BitSet> separatedGroups = new ArrayList<>();
+    private final List<BitSet> abandonedGroups = new ArrayList<>();
     private final List<PeerIncident> incidents = new ArrayList<>();
     private final OffenceCounter strikes = new OffenceCounter();
-    private final Map<Integer, Long> newest = new HashMap<>(); // never iterated
-    private long found;
+    private final Map<Integer, Long> lastAccusationNumbers = new HashMap<>(); // never iterated
+    private long incidentCount;
 
     private Optional<LogReplica> log = Optional.empty();
-    private Set<Integer> covered = Set.of();
-    private Runnable coversUp = () -> {};
+    private Set<Integer> impersonatedPeers = Set.of();
+    private Runnable onImpersonation = () -> {};
 
     Peer(Node host, Peers settings, int peers) {
         super(host + ".peer", host);
         this.settings = settings;
         this.index = host.index();
-        this.heard = new LastHeard(peers);
+        this.lastHeard = new LastHeard(peers);
         var known = new BitSet();
         if (settings.introduced()) {
             known.set(0, peers);
@@ -90,7 +90,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     /// Sets all peers, in node order.
     @NonEvent
     public void meet(List<Peer> all) {
-        this.all = all;
+        this.allPeers = all;
     }
 
     /// Attaches this peer's replica of the shared log.
@@ -108,50 +108,50 @@ public final class Peer extends Actor implements CorruptibleMonitor {
 
     /// Marks all peers as just heard, so that each gets a full timeout.
     private void begin() {
-        heard.all(now());
+        lastHeard.markAllHeard(now());
         if (host().incarnation() == 1) {
-            awaitBeat();
+            scheduleHeartbeat();
         } else {
-            beat();
+            sendHeartbeat();
         }
-        push();
-        detect();
-        manage();
-        keepHouse();
+        gossipAndReschedule();
+        detectSilentPeers();
+        checkIncidents();
+        expireStrikes();
     }
 
     private long now() {
         return host().clock().counted();
     }
 
-    private int in(Turn turn) {
+    private int priority(Turn turn) {
         return turn.of(new PartitionId(index));
     }
 
     /// Schedules a call for the next multiple of the period on the node's clock, so that peers act
     /// together unless their timers are staggered.
-    private void every(long period, Turn turn, Runnable call) {
+    private void scheduleNextPeriod(long period, Turn turn, Runnable call) {
         long late = Math.floorMod(now() - host().phase(Duration.ofNanos(period)), period);
-        whileUp(period - late, in(turn), call);
+        whileUp(period - late, priority(turn), call);
     }
 
     private void tell(int peer, Message message) {
-        send(all.get(peer), message);
+        send(allPeers.get(peer), message);
     }
 
-    private NodeId name(int peer) {
-        return all.get(peer).host().id();
+    private NodeId nodeId(int peer) {
+        return allPeers.get(peer).host().id();
     }
 
-    private List<NodeId> names(BitSet peers) {
-        return peers.stream().mapToObj(this::name).toList();
+    private List<NodeId> nodeIds(BitSet peers) {
+        return peers.stream().mapToObj(this::nodeId).toList();
     }
 
     /// The peers in the view that are not excluded, including this one.
     private BitSet participants() {
         var those = view.members();
         those.andNot(banished);
-        apart.forEach(those::andNot);
+        separatedGroups.forEach(those::andNot);
         those.set(index);
         return those;
     }
@@ -185,70 +185,73 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     /// Whether this peer hears from a quorum, and has the lowest index among the peers it hears.
     @NonEvent
     boolean isFirst() {
-        return near().nextSetBit(0) == index && hearsFromQuorum();
+        return reachablePeers().nextSetBit(0) == index && hearsFromQuorum();
     }
 
-    private BitSet near() {
+    private BitSet reachablePeers() {
         var near = participants();
         near.stream().filter(peer -> peer != index && isSilent(peer)).forEach(near::clear);
         return near;
     }
 
     private boolean isSilent(int peer) {
-        return now() - heard.of(peer) > settings.silence().toNanos();
+        return now() - lastHeard.timeOf(peer) > settings.silence().toNanos();
     }
 
     // Periodic tasks.
 
     /// Sends the periodic heartbeat.
     public void sayHello() {
-        beat();
+        sendHeartbeat();
     }
 
-    private void beat() {
+    private void sendHeartbeat() {
         view.members().stream()
                 .filter(peer -> peer != index && !banished.get(peer))
                 .forEach(peer -> tell(peer, new PeerHeartbeat(index)));
-        covered.stream().sorted().filter(other -> other != index).forEach(this::speakFor);
-        awaitBeat();
+        impersonatedPeers.stream()
+                .sorted()
+                .filter(other -> other != index)
+                .forEach(this::forgeHeartbeat);
+        scheduleHeartbeat();
     }
 
-    private void speakFor(int other) {
-        coversUp.run();
+    private void forgeHeartbeat(int other) {
+        onImpersonation.run();
         view.members().stream()
                 .filter(peer -> peer != index && peer != other)
                 .forEach(peer -> tell(peer, new PeerHeartbeat(other)));
     }
 
-    private void awaitBeat() {
-        every(settings.heartbeat().toNanos(), Turn.DELIVERY, () -> this.sayHello());
+    private void scheduleHeartbeat() {
+        scheduleNextPeriod(settings.heartbeat().toNanos(), Turn.DELIVERY, () -> this.sayHello());
     }
 
     /// Gossips the membership view to the next peer.
     public void passOn() {
-        push();
+        gossipAndReschedule();
     }
 
-    private void push() {
+    private void gossipAndReschedule() {
         settings.gossip()
                 .ifPresent(period -> {
-                    pushNow();
-                    every(period.toNanos(), Turn.DELIVERY, () -> this.passOn());
+                    sendGossip();
+                    scheduleNextPeriod(period.toNanos(), Turn.DELIVERY, () -> this.passOn());
                 });
     }
 
-    private void pushNow() {
-        if (all.size() > 1) {
-            tell((index + 1) % all.size(), new PeerGossip(index, view));
+    private void sendGossip() {
+        if (allPeers.size() > 1) {
+            tell((index + 1) % allPeers.size(), new PeerGossip(index, view));
         }
     }
 
     /// Checks for silent peers, and opens an incident if the quorum is lost.
     public void lookAround() {
-        detect();
+        detectSilentPeers();
     }
 
-    private void detect() {
+    private void detectSilentPeers() {
         var silent = participants();
         silent.clear(index);
         for (int peer = silent.nextSetBit(0); peer >= 0; peer = silent.nextSetBit(peer + 1)) {
@@ -257,35 +260,35 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         int active = participants().cardinality() - silent.cardinality();
         boolean isKnown =
                 incidents.stream().anyMatch(incident -> incident.affected.intersects(silent))
-                        || givenUp.stream().anyMatch(silent::intersects);
+                        || abandonedGroups.stream().anyMatch(silent::intersects);
         if (active < needed() && !silent.isEmpty() && !isKnown) {
-            open(Trouble.NETWORK_SPLIT, silent, false);
+            openIncident(Trouble.NETWORK_SPLIT, silent, false);
         }
-        every(settings.detect().toNanos(), Turn.TIMER, () -> this.lookAround());
+        scheduleNextPeriod(settings.detect().toNanos(), Turn.TIMER, () -> this.lookAround());
     }
 
     /// Checks the progress of each incident's remedy.
     public void takeStock() {
-        manage();
+        checkIncidents();
     }
 
-    private void manage() {
+    private void checkIncidents() {
         for (var incident : List.copyOf(incidents)) {
-            if (incident.since < now()) {
-                judge(incident);
+            if (incident.remedyStartedAt < now()) {
+                checkRemedy(incident);
             }
         }
-        every(settings.manage().toNanos(), Turn.TIMER, () -> this.takeStock());
+        scheduleNextPeriod(settings.manage().toNanos(), Turn.TIMER, () -> this.takeStock());
     }
 
     /// Expires old strikes.
     public void tidyUp() {
-        keepHouse();
+        expireStrikes();
     }
 
-    private void keepHouse() {
-        settings.retention().ifPresent(span -> strikes.forget(now() - span.toNanos()));
-        every(HOUSEKEEPING, Turn.TIMER, () -> this.tidyUp());
+    private void expireStrikes() {
+        settings.retention().ifPresent(span -> strikes.expireBefore(now() - span.toNanos()));
+        scheduleNextPeriod(HOUSEKEEPING_PERIOD_NANOS, Turn.TIMER, () -> this.tidyUp());
     }
 
     // Incidents.
@@ -297,23 +300,23 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         if (host().isUp()) {
             var affected = new BitSet();
             peers.forEach(affected::set);
-            open(trouble, affected, isStuck);
+            openIncident(trouble, affected, isStuck);
         }
     }
 
-    private void open(Trouble trouble, BitSet affected, boolean isStuck) {
+    private void openIncident(Trouble trouble, BitSet affected, boolean isStuck) {
         int total = participants().cardinality();
         var remedy =
-                RemedyEscalation.against(
+                RemedyEscalation.firstRemedy(
                         trouble, affected.cardinality(), total, settings.strictMajority());
-        var incident = new PeerIncident(++found, trouble, affected, remedy, isStuck, now());
+        var incident = new PeerIncident(++incidentCount, trouble, affected, remedy, isStuck, now());
         incidents.add(incident);
         Kronos.observe(
                 new IncidentFound(
                         host().id(),
-                        found,
+                        incidentCount,
                         trouble,
-                        names(affected),
+                        nodeIds(affected),
                         total - affected.cardinality(),
                         needed()));
         begin(incident);
@@ -321,17 +324,18 @@ public final class Peer extends Actor implements CorruptibleMonitor {
 
     private void begin(PeerIncident incident) {
         var remedy = incident.remedy;
-        incident.since = now();
+        incident.remedyStartedAt = now();
         incident.isExhausted = false;
         incident.outcome = Outcome.OPEN;
         Kronos.observe(
-                new RemedyChosen(host().id(), incident.number, remedy, incident.failures + 1));
+                new RemedyChosen(
+                        host().id(), incident.number, remedy, incident.failedRemedies + 1));
         if (incident.isStuck) {
             return;
         }
         switch (remedy) {
             case WAIT_FOR_HEAL, SPLIT_BRAIN_RESOLUTION -> {}
-            case ACTIVE_RECONNECTION -> awaitProbe(incident, incident.affected.nextSetBit(0), 1);
+            case ACTIVE_RECONNECTION -> scheduleProbe(incident, incident.affected.nextSetBit(0), 1);
             case MAJORITY_RULE, EXCLUSION -> {
                 exclude(incident.affected, remedy);
                 incident.outcome = Outcome.SUCCEEDED;
@@ -352,23 +356,30 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     }
 
     private boolean hearsFromQuorum() {
-        return near().cardinality() >= needed();
+        return reachablePeers().cardinality() >= needed();
     }
 
     private void exclude(BitSet peers, Remedy remedy) {
         if (remedy == Remedy.EXCLUSION) {
             banished.or(peers);
         } else {
-            apart.add(peers);
+            separatedGroups.add(peers);
         }
         Kronos.observe(
                 new PeersExcluded(
-                        host().id(), names(peers), remedy, participants().cardinality(), needed()));
+                        host().id(),
+                        nodeIds(peers),
+                        remedy,
+                        participants().cardinality(),
+                        needed()));
     }
 
     /// Schedules a probe. Each affected peer in turn gets three, with increasing backoff.
-    private void awaitProbe(PeerIncident incident, int peer, int attempt) {
-        whileUp(attempt * FIRST_WAIT, in(Turn.TIMER), () -> this.probe(incident, peer, attempt));
+    private void scheduleProbe(PeerIncident incident, int peer, int attempt) {
+        whileUp(
+                attempt * PROBE_BACKOFF_NANOS,
+                priority(Turn.TIMER),
+                () -> this.probe(incident, peer, attempt));
     }
 
     /// Probes a peer, and schedules the next probe.
@@ -378,20 +389,20 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         }
         tell(peer, new PeerProbe(index));
         int next = incident.affected.nextSetBit(peer + 1);
-        if (attempt < PROBES) {
-            awaitProbe(incident, peer, attempt + 1);
+        if (attempt < PROBES_PER_PEER) {
+            scheduleProbe(incident, peer, attempt + 1);
         } else if (next >= 0) {
-            awaitProbe(incident, next, 1);
+            scheduleProbe(incident, next, 1);
         } else {
             incident.isExhausted = true;
         }
     }
 
-    private void judge(PeerIncident incident) {
+    private void checkRemedy(PeerIncident incident) {
         boolean isOver =
                 incident.outcome == Outcome.FAILED
                         || incident.isExhausted
-                        || now() - incident.since > settings.limit().toNanos();
+                        || now() - incident.remedyStartedAt > settings.limit().toNanos();
         if (incident.outcome == Outcome.SUCCEEDED) {
             incidents.remove(incident);
             Kronos.observe(
@@ -399,15 +410,15 @@ public final class Peer extends Actor implements CorruptibleMonitor {
                             host().id(),
                             incident.number,
                             incident.remedy,
-                            Duration.ofNanos(now() - incident.found)));
+                            Duration.ofNanos(now() - incident.detectedAt)));
         } else if (isOver) {
             Kronos.observe(new RemedyFailed(host().id(), incident.number, incident.remedy));
-            if (++incident.failures < settings.attempts()) {
+            if (++incident.failedRemedies < settings.attempts()) {
                 incident.remedy = RemedyEscalation.after(incident.remedy);
                 begin(incident);
             } else {
                 incidents.remove(incident);
-                givenUp.add(incident.affected);
+                abandonedGroups.add(incident.affected);
                 Kronos.observe(new IncidentGivenUp(host().id(), incident.number));
             }
         }
@@ -424,15 +435,15 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         if (banished.get(peer)) {
             return;
         }
-        hearFrom(peer, !(said instanceof PeerGossip));
+        markHeard(peer, !(said instanceof PeerGossip));
         switch (said) {
             case PeerHeartbeat _ -> {}
             case PeerProbe _ -> tell(peer, new PeerHeartbeat(index));
             case PeerGossip(_, var other) -> merge(other);
             case PeerStrike(_, var accused, var number) -> {
-                if (newest.getOrDefault(peer, 0L) < number) {
-                    newest.put(peer, number);
-                    note(accused);
+                if (lastAccusationNumbers.getOrDefault(peer, 0L) < number) {
+                    lastAccusationNumbers.put(peer, number);
+                    recordStrike(accused);
                 }
             }
             default -> throw new IllegalArgumentException(this + " does not expect " + message);
@@ -445,16 +456,16 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     @NonEvent
     boolean hears(int peer) {
         if (!banished.get(peer)) {
-            hearFrom(peer, true);
+            markHeard(peer, true);
         }
         return !banished.get(peer);
     }
 
     /// @param takesPart whether to add an unknown sender to the view; false for gossip, which
     ///   carries its own view
-    private void hearFrom(int peer, boolean takesPart) {
-        boolean wasApart = givenUp.removeIf(group -> group.get(peer)) | isSilent(peer);
-        heard.from(peer, now());
+    private void markHeard(int peer, boolean takesPart) {
+        boolean wasApart = abandonedGroups.removeIf(group -> group.get(peer)) | isSilent(peer);
+        lastHeard.markHeard(peer, now());
         if (takesPart && !view.entries().containsKey(peer)) {
             learn(view.with(peer, new NetworkView.Entry(1, false)));
         }
@@ -466,15 +477,15 @@ public final class Peer extends Actor implements CorruptibleMonitor {
                         incident.outcome != Outcome.SUCCEEDED
                                 && incident.remedy == Remedy.SPLIT_BRAIN_RESOLUTION;
                 incident.outcome = Outcome.SUCCEEDED;
-                hearFromAll(incident.affected);
+                markGroupHeard(incident.affected);
             }
         }
-        for (var group : List.copyOf(apart)) {
+        for (var group : List.copyOf(separatedGroups)) {
             if (group.get(peer)) {
-                apart.remove(group);
-                hearFromAll(group);
+                separatedGroups.remove(group);
+                markGroupHeard(group);
                 wasApart = true;
-                Kronos.observe(new PeersReadmitted(host().id(), names(group)));
+                Kronos.observe(new PeersReadmitted(host().id(), nodeIds(group)));
             }
         }
         if (wasApart) {
@@ -483,8 +494,8 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     }
 
     /// Marks a whole group as heard, since the network partition that separated it has healed.
-    private void hearFromAll(BitSet group) {
-        group.stream().forEach(peer -> heard.from(peer, now()));
+    private void markGroupHeard(BitSet group) {
+        group.stream().forEach(peer -> lastHeard.markHeard(peer, now()));
     }
 
     private void learn(NetworkView newer) {
@@ -492,36 +503,36 @@ public final class Peer extends Actor implements CorruptibleMonitor {
         view = newer;
         var members = view.members();
         if (!members.equals(before)) {
-            Kronos.observe(new PeersKnown(host().id(), members.cardinality(), names(members)));
+            Kronos.observe(new PeersKnown(host().id(), members.cardinality(), nodeIds(members)));
         }
         // New peers get time to be heard from.
         members.andNot(before);
-        hearFromAll(members);
+        markGroupHeard(members);
     }
 
     /// Records a strike against a cheating peer, and broadcasts the accusation.
     public void accuse(int accused) {
         if (host().isUp()) {
-            said++;
-            for (int peer = 0; peer < all.size(); peer++) {
+            accusationCount++;
+            for (int peer = 0; peer < allPeers.size(); peer++) {
                 if (peer != index && peer != accused) {
-                    tell(peer, new PeerStrike(index, accused, said));
+                    tell(peer, new PeerStrike(index, accused, accusationCount));
                 }
             }
-            note(accused);
+            recordStrike(accused);
         }
     }
 
-    private void note(int accused) {
+    private void recordStrike(int accused) {
         if (banished.get(accused) || accused == index) {
             return;
         }
         int count = strikes.add(accused, now());
-        Kronos.observe(new PeerStruck(host().id(), name(accused), count));
+        Kronos.observe(new PeerStruck(host().id(), nodeId(accused), count));
         if (count >= settings.strikes()) {
             var alone = new BitSet();
             alone.set(accused);
-            open(Trouble.CHEATING, alone, false);
+            openIncident(Trouble.CHEATING, alone, false);
         }
     }
 
@@ -529,13 +540,13 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     @Override
     @NonEvent
     public Runnable coverUp(Set<Integer> nodes, Runnable takesEffect) {
-        covered = nodes;
-        coversUp = takesEffect;
-        return this::coverNobody;
+        impersonatedPeers = nodes;
+        onImpersonation = takesEffect;
+        return this::stopImpersonating;
     }
 
-    private void coverNobody() {
-        covered = Set.of();
+    private void stopImpersonating() {
+        impersonatedPeers = Set.of();
     }
 
     // Node lifecycle.
@@ -543,8 +554,8 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     @Override
     @NonEvent
     public void nodeCrashed() {
-        apart.clear();
-        givenUp.clear();
+        separatedGroups.clear();
+        abandonedGroups.clear();
         incidents.clear();
         strikes.clear();
     }
@@ -555,7 +566,7 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     public void nodeLeaves() {
         view = view.with(index, new NetworkView.Entry(version(), true));
         if (settings.gossip().isPresent()) {
-            pushNow();
+            sendGossip();
         }
     }
 
@@ -567,6 +578,6 @@ public final class Peer extends Actor implements CorruptibleMonitor {
     @NonEvent
     public void nodeRestarted() {
         view = view.with(index, new NetworkView.Entry(version() + 1, false));
-        Kronos.after(0, in(Turn.DELIVERY), () -> this.start());
+        Kronos.after(0, priority(Turn.DELIVERY), () -> this.start());
     }
 }

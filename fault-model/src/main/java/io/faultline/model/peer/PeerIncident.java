@@ -13,10 +13,10 @@ final class PeerIncident {
     final Trouble trouble;
     final BitSet affected;
     final boolean isStuck;
-    final long found;
+    final long detectedAt;
     Remedy remedy;
-    int failures;
-    long since;
+    int failedRemedies;
+    long remedyStartedAt;
     boolean isExhausted;
     Outcome outcome = Outcome.OPEN;
 
@@ -29,19 +29,20 @@ final class PeerIncident {
 
     /// @param number the sequence number among the peer's incidents
     /// @param isStuck whether every remedy hangs until its timeout
-    /// @param found the detection time; all times are in nanoseconds on the node's monotonic clock
+    /// @param detectedAt the detection time; all times are in nanoseconds on the node's monotonic
+    ///   clock
     PeerIncident(
             long number,
             Trouble trouble,
             BitSet affected,
             Remedy remedy,
             boolean isStuck,
-            long found) {
+            long detectedAt) {
         this.number = number;
         this.trouble = trouble;
         this.affected = affected;
         this.remedy = remedy;
         this.isStuck = isStuck;
-        this.found = found;
+        this.detectedAt = detectedAt;
     }
 }

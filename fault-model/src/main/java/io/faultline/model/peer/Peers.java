@@ -94,15 +94,15 @@ public record Peers(
         }
         context.onStart(() -> {
             for (var peer : peers) {
-                Kronos.after(0, first(peer.host()), () -> peer.start());
+                Kronos.after(0, startPriority(peer.host()), () -> peer.start());
             }
             for (var log : logs) {
-                Kronos.after(0, first(log.host()), () -> log.start());
+                Kronos.after(0, startPriority(log.host()), () -> log.start());
             }
         });
     }
 
-    private static int first(Node host) {
+    private static int startPriority(Node host) {
         return Turn.DELIVERY.of(new PartitionId(host.index()));
     }
 }

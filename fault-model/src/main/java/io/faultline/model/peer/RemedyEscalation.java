@@ -15,7 +15,7 @@ final class RemedyEscalation {
     /// @param total the number of participants, including the affected peers
     /// @param strict whether continuing without the affected peers requires more than half of all
     ///   peers; otherwise exactly half is enough
-    static Remedy against(Trouble trouble, int affected, int total, boolean strict) {
+    static Remedy firstRemedy(Trouble trouble, int affected, int total, boolean strict) {
         return switch (trouble) {
             case NETWORK_SPLIT -> {
                 boolean goesOn = strict ? 2 * (total - affected) > total : affected <= total / 2;

@@ -19,12 +19,12 @@ import java.util.Optional;
 public final class Gauge extends Actor {
 
     private static final long MILLISECOND = 1_000_000;
-    private static final int MEMORY = 10;
+    private static final int MAX_SAMPLES = 10;
 
-    private final Deque<Sample> disk = new ArrayDeque<>();
-    private final Deque<Sample> work = new ArrayDeque<>();
-    private Optional<Long> storing = Optional.empty();
-    private Optional<Long> working = Optional.empty();
+    private final Deque<Sample> diskSamples = new ArrayDeque<>();
+    private final Deque<Sample> cpuSamples = new ArrayDeque<>();
+    private Optional<Long> writeStartedAt = Optional.empty();
+    private Optional<Long> workStartedAt = Optional.empty();
 
     private record Sample(long nanos, boolean failed) {}
 
@@ -36,41 +36,41 @@ public final class Gauge extends Actor {
     @NonEvent
     void measure() {
         long now = Kronos.currentTime();
-        if (storing.isEmpty()) {
-            storing = Optional.of(now);
+        if (writeStartedAt.isEmpty()) {
+            writeStartedAt = Optional.of(now);
             var transfer = new NodeDisk.Transfer(true);
             host().storage()
-                    .take(
+                    .enqueue(
                             transfer,
                             MILLISECOND,
                             Turn.TIMER.ofNobody(),
-                            whileUp(() -> stored(transfer)));
+                            whileUp(() -> onWriteDone(transfer)));
         }
-        if (working.isEmpty()) {
-            working = Optional.of(now);
-            host().enqueue(MILLISECOND, Turn.TIMER.ofNobody(), whileUp(this::worked));
+        if (workStartedAt.isEmpty()) {
+            workStartedAt = Optional.of(now);
+            host().enqueue(MILLISECOND, Turn.TIMER.ofNobody(), whileUp(this::onWorkDone));
         }
     }
 
     /// Records the end of the disk write, which may have failed.
-    private void stored(NodeDisk.Transfer transfer) {
-        if (storing.isPresent()) {
-            remember(disk, storing.get(), transfer.hasFailed());
-            storing = Optional.empty();
+    private void onWriteDone(NodeDisk.Transfer transfer) {
+        if (writeStartedAt.isPresent()) {
+            addSample(diskSamples, writeStartedAt.get(), transfer.hasFailed());
+            writeStartedAt = Optional.empty();
         }
     }
 
     /// Records the end of the CPU work.
-    private void worked() {
-        if (working.isPresent()) {
-            remember(work, working.get(), false);
-            working = Optional.empty();
+    private void onWorkDone() {
+        if (workStartedAt.isPresent()) {
+            addSample(cpuSamples, workStartedAt.get(), false);
+            workStartedAt = Optional.empty();
         }
     }
 
-    private static void remember(Deque<Sample> samples, long since, boolean failed) {
+    private static void addSample(Deque<Sample> samples, long since, boolean failed) {
         samples.addLast(new Sample(Kronos.currentTime() - since, failed));
-        if (samples.size() > MEMORY) {
+        if (samples.size() > MAX_SAMPLES) {
             samples.removeFirst();
         }
     }
@@ -79,39 +79,40 @@ public final class Gauge extends Actor {
     /// its elapsed time.
     @NonEvent
     Optional<Telemetry> read() {
-        if (disk.isEmpty() || work.isEmpty()) {
+        if (diskSamples.isEmpty() || cpuSamples.isEmpty()) {
             return Optional.empty();
         }
-        long last = last(disk, storing);
-        long slowest = Math.max(last, slowest(disk));
-        long mean = Math.round(disk.stream().mapToLong(Sample::nanos).average().orElseThrow());
-        long lastWork = last(work, working);
+        long last = latestNanos(diskSamples, writeStartedAt);
+        long slowest = Math.max(last, maxNanos(diskSamples));
+        long mean =
+                Math.round(diskSamples.stream().mapToLong(Sample::nanos).average().orElseThrow());
+        long lastWork = latestNanos(cpuSamples, workStartedAt);
         return Optional.of(
                 new Telemetry(
                         Duration.ofNanos(last),
                         Duration.ofNanos(mean),
                         Duration.ofNanos(slowest),
-                        (int) disk.stream().filter(Sample::failed).count(),
+                        (int) diskSamples.stream().filter(Sample::failed).count(),
                         Duration.ofNanos(lastWork),
-                        Duration.ofNanos(Math.max(lastWork, slowest(work)))));
+                        Duration.ofNanos(Math.max(lastWork, maxNanos(cpuSamples)))));
     }
 
-    private static long last(Deque<Sample> samples, Optional<Long> since) {
+    private static long latestNanos(Deque<Sample> samples, Optional<Long> since) {
         long soFar = since.map(at -> Kronos.currentTime() - at).orElse(0L);
         return Math.max(soFar, samples.getLast().nanos());
     }
 
-    private static long slowest(Deque<Sample> samples) {
+    private static long maxNanos(Deque<Sample> samples) {
         return samples.stream().mapToLong(Sample::nanos).max().orElseThrow();
     }
 
     /// Discards all samples, after a crash or a move to another machine.
     @NonEvent
     void forget() {
-        disk.clear();
-        work.clear();
-        storing = Optional.empty();
-        working = Optional.empty();
+        diskSamples.clear();
+        cpuSamples.clear();
+        writeStartedAt = Optional.empty();
+        workStartedAt = Optional.empty();
     }
 
     @Override

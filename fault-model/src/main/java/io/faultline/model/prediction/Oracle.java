@@ -12,10 +12,11 @@ public final class Oracle {
 
     private final Prediction settings;
     private final List<Node> nodes;
-    private final List<Omen> omens = new ArrayList<>();
-    private final List<Omen> all = new ArrayList<>(); // that are planned, foreseen or not
+    private final List<Omen> predictions = new ArrayList<>();
+    private final List<Omen> actualFailures =
+            new ArrayList<>(); // that are planned, foreseen or not
     private int failures;
-    private long last;
+    private long lastFailureAt;
     private boolean hasStarted;
 
     /// A prediction that a node's machine will fail.
@@ -25,7 +26,7 @@ public final class Oracle {
     /// @param failure the failure; for a false alarm, one that never happens
     private record Omen(Node node, long from, long until, UpcomingFailure failure) {
 
-        boolean isSeen(Node by, long now) {
+        boolean isVisibleTo(Node by, long now) {
             return node == by && from <= now && now < until;
         }
     }
@@ -41,20 +42,21 @@ public final class Oracle {
     }
 
     /// Registers a planned failure of the machines of some nodes.
-    public UpcomingFailure expect(long at, List<Node> victims) {
+    public UpcomingFailure registerFailure(long at, List<Node> victims) {
         var failure = new UpcomingFailure();
-        last = Math.max(last, at);
+        lastFailureAt = Math.max(lastFailureAt, at);
         for (var node : victims) {
-            all.add(new Omen(node, Math.max(0, at - settings.horizon().toNanos()), at, failure));
+            actualFailures.add(
+                    new Omen(node, Math.max(0, at - settings.horizon().toNanos()), at, failure));
             failures++;
             if (Kronos.random("prediction/recall").nextBoolean(settings.recall().value())) {
-                omens.add(new Omen(node, Math.max(0, at - lead()), at, failure));
+                predictions.add(new Omen(node, Math.max(0, at - sampleLeadTime()), at, failure));
             }
         }
         return failure;
     }
 
-    private long lead() {
+    private long sampleLeadTime() {
         long lead = settings.lead().sampleNanos(Kronos.random("prediction/lead"));
         return Math.min(lead, settings.horizon().toNanos());
     }
@@ -63,31 +65,32 @@ public final class Oracle {
     void start() {
         hasStarted = true;
         var chance = Kronos.random("prediction/false");
-        double each = settings.falseAlarms();
+        double each = settings.falseAlarmsPerFailure();
         for (int failure = 0; failure < failures; failure++) {
             int alarms = (int) each + (chance.nextBoolean(each - (int) each) ? 1 : 0);
             for (int i = 0; i < alarms; i++) {
-                long from = (long) (chance.nextUniform() * last);
+                long from = (long) (chance.nextUniform() * lastFailureAt);
                 var node = nodes.get(chance.nextInt(nodes.size()));
-                omens.add(new Omen(node, from, from + lead(), new UpcomingFailure()));
+                predictions.add(
+                        new Omen(node, from, from + sampleLeadTime(), new UpcomingFailure()));
             }
         }
     }
 
     /// The currently predicted failures of a node's machine.
-    List<UpcomingFailure> foreseen(Node node) {
-        return seen(omens, node);
+    List<UpcomingFailure> predictedFailures(Node node) {
+        return visibleFailures(predictions, node);
     }
 
     /// The actual failures of a node's machine within the horizon (ground truth).
-    List<UpcomingFailure> coming(Node node) {
-        return seen(all, node);
+    List<UpcomingFailure> failuresWithinHorizon(Node node) {
+        return visibleFailures(actualFailures, node);
     }
 
-    private static List<UpcomingFailure> seen(List<Omen> omens, Node node) {
+    private static List<UpcomingFailure> visibleFailures(List<Omen> omens, Node node) {
         long now = Kronos.currentTime();
         return omens.stream()
-                .filter(omen -> omen.isSeen(node, now))
+                .filter(omen -> omen.isVisibleTo(node, now))
                 .map(Omen::failure)
                 .filter(failure -> !failure.isAvoidedBy(node))
                 .toList();

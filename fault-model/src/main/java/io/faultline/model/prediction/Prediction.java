@@ -68,7 +68,7 @@ public record Prediction(
     }
 
     /// Returns these settings with a default for the duration of a move.
-    public Prediction taking(Distribution usually) {
+    public Prediction withDefaultMoveTime(Distribution usually) {
         return RecordCopier.in(this, "takes", Optional.of(takes.orElse(usually)));
     }
 
@@ -78,7 +78,7 @@ public record Prediction(
     }
 
     /// The mean number of false alarms per failure.
-    double falseAlarms() {
+    double falseAlarmsPerFailure() {
         return recall.value() * (1 - precision.value()) / precision.value();
     }
 
@@ -89,7 +89,11 @@ public record Prediction(
                 context.members().stream()
                         .map(node ->
                                 context.house(
-                                        new Relocator(node, this, oracle, seer(node, context))))
+                                        new Relocator(
+                                                node,
+                                                this,
+                                                oracle,
+                                                customPredictor(node, context))))
                         .toList();
         context.shared(Oracle.class, () -> oracle);
         context.onStart(() -> {
@@ -98,10 +102,10 @@ public record Prediction(
         });
     }
 
-    private Optional<Seer> seer(Node node, PartContext context) {
+    private Optional<Seer> customPredictor(Node node, PartContext context) {
         return predictor.map(kind -> new Seer(context.house(new Gauge(node)), kind.begin()));
     }
 
     /// A custom predictor for one node, with the source of its telemetry.
-    record Seer(Gauge gauge, OwnPredictor.Judge judge) {}
+    record Seer(Gauge gauge, OwnPredictor.Judge estimator) {}
 }

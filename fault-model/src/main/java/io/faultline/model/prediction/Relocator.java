@@ -20,13 +20,13 @@ public class Relocator extends Actor {
 
     private final Prediction settings;
     private final Oracle oracle;
-    private final Optional<Seer> seer;
+    private final Optional<Seer> customPredictor;
 
-    Relocator(Node host, Prediction settings, Oracle oracle, Optional<Seer> seer) {
+    Relocator(Node host, Prediction settings, Oracle oracle, Optional<Seer> customPredictor) {
         super(host + ".tenant", host);
         this.settings = settings;
         this.oracle = oracle;
-        this.seer = seer;
+        this.customPredictor = customPredictor;
     }
 
     /// Polls now, and then at every interval.
@@ -39,12 +39,12 @@ public class Relocator extends Actor {
         if (!host().isUp() || host().isMoving()) {
             return;
         }
-        if (seer.isPresent()) {
-            if (isAtRisk(seer.get())) {
-                move(oracle.coming(host()));
+        if (customPredictor.isPresent()) {
+            if (isAtRisk(customPredictor.get())) {
+                move(oracle.failuresWithinHorizon(host()));
             }
         } else if (settings.isActedOn()) {
-            var foreseen = oracle.foreseen(host());
+            var foreseen = oracle.predictedFailures(host());
             if (!foreseen.isEmpty()) {
                 move(foreseen);
             }
@@ -54,9 +54,9 @@ public class Relocator extends Actor {
     private boolean isAtRisk(Seer seer) {
         var telemetry = seer.gauge().read();
         seer.gauge().measure();
-        telemetry.ifPresent(seen -> Kronos.observe(seen.on(host().id())));
+        telemetry.ifPresent(seen -> Kronos.observe(seen.toObservation(host().id())));
         return telemetry
-                .filter(seen -> seer.judge().risk(seen) > settings.threshold().value())
+                .filter(seen -> seer.estimator().risk(seen) > settings.threshold().value())
                 .isPresent();
     }
 
@@ -70,15 +70,15 @@ public class Relocator extends Actor {
         Kronos.after(
                 takes,
                 Turn.DELIVERY.ofNobody(),
-                whileUp(() -> moved(Duration.ofNanos(takes), foreseen)));
+                whileUp(() -> onMoveCompleted(Duration.ofNanos(takes), foreseen)));
     }
 
     /// Completes the move.
-    private void moved(Duration took, List<UpcomingFailure> avoided) {
+    private void onMoveCompleted(Duration took, List<UpcomingFailure> avoided) {
         host().move(false);
-        host().storage().renew();
-        seer.ifPresent(each -> each.gauge().forget());
-        avoided.forEach(failure -> failure.avoidedBy(host()));
+        host().storage().replaceDisk();
+        customPredictor.ifPresent(each -> each.gauge().forget());
+        avoided.forEach(failure -> failure.markAvoidedBy(host()));
         Kronos.observe(new MoveFinished(host().id(), took));
     }
 }

@@ -33,7 +33,7 @@ public record Telemetry(
                 seen.slowestWork());
     }
 
-    MachineMeasured on(NodeId node) {
+    MachineMeasured toObservation(NodeId node) {
         return new MachineMeasured(
                 node, disk, meanDisk, slowestDisk, diskErrors, work, slowestWork);
     }

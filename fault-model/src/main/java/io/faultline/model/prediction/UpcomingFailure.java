@@ -12,22 +12,22 @@ import java.util.Set;
 /// off their machines in time, and so avoid it.
 public final class UpcomingFailure {
 
-    private final Set<Node> gone = new HashSet<>(); // asked for members, never iterated
+    private final Set<Node> movedNodes = new HashSet<>(); // asked for members, never iterated
 
     /// Records that a node has moved to another machine.
-    void avoidedBy(Node node) {
-        gone.add(node);
+    void markAvoidedBy(Node node) {
+        movedNodes.add(node);
     }
 
     /// Whether a node has moved off the failing machine.
     public boolean isAvoidedBy(Node node) {
-        return gone.contains(node);
+        return movedNodes.contains(node);
     }
 
     /// Records in the trace, at the time of the failure, whether a node has avoided it.
     ///
     /// @return whether the node was still on the machine
-    public boolean hits(Node node) {
+    public boolean observeWhetherHit(Node node) {
         boolean hits = !isAvoidedBy(node);
         Kronos.observe(hits ? new FailureMissed(node.id()) : new FailureAvoided(node.id()));
         return hits;

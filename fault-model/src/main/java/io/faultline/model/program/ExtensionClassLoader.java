@@ -26,7 +26,7 @@ public class ExtensionClassLoader extends URLClassLoader {
             throw new ClassNotFoundException(name);
         }
         try (var in = place.openStream()) {
-            var bytes = StrayThreadDetector.over(in.readAllBytes(), this);
+            var bytes = StrayThreadDetector.instrument(in.readAllBytes(), this);
             var source = new CodeSource(place, (Certificate[]) null);
             return defineClass(name, bytes, 0, bytes.length, source);
         } catch (IOException e) {

@@ -34,7 +34,7 @@ public final class Machine {
     private final MachineDisk disk;
     private final Random random;
     private final Clock clock;
-    private final BlockingQueue<Runnable> arrived = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Set<String> roles = new HashSet<>();
     private final Map<Integer, Object[]> staticFields = new HashMap<>();
     private volatile BiConsumer<String, Object> receiver;
@@ -55,12 +55,12 @@ public final class Machine {
         try {
             program.main(this);
         } catch (Exception e) {
-            throw Machine.<RuntimeException>undeclared(e);
+            throw Machine.<RuntimeException>sneakyThrow(e);
         }
     }
 
     @SuppressWarnings("unchecked")
-    static <T extends Throwable> T undeclared(Throwable thrown) throws T {
+    static <T extends Throwable> T sneakyThrow(Throwable thrown) throws T {
         throw (T) thrown;
     }
 
@@ -68,7 +68,7 @@ public final class Machine {
     private void receive() {
         try {
             while (true) {
-                arrived.take().run();
+                inbox.take().run();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -120,7 +120,7 @@ public final class Machine {
         return new ScheduledThreadPoolExecutor(count, threads(name)) {
             @Override
             protected void beforeExecute(Thread thread, Runnable task) {
-                labour();
+                spendServiceTime();
             }
         };
     }
@@ -131,7 +131,7 @@ public final class Machine {
         return task ->
                 threads.newThread(
                                 () -> {
-                                    labour();
+                                    spendServiceTime();
                                     task.run();
                                 })
                         .start();
@@ -184,7 +184,7 @@ public final class Machine {
         }
     }
 
-    boolean plays(String role) {
+    boolean hasRole(String role) {
         return roles.contains(role);
     }
 
@@ -209,18 +209,18 @@ public final class Machine {
     }
 
     /// Queues an incoming message for the handler.
-    void arrive(String from, Object what) {
+    void enqueueMessage(String from, Object what) {
         var by = receiver;
         if (by != null) {
-            arrived.add(() -> {
-                labour();
+            inbox.add(() -> {
+                spendServiceTime();
                 by.accept(from, what);
             });
         }
     }
 
     /// Blocks for the service time of a task, if there is one.
-    private void labour() {
+    private void spendServiceTime() {
         if (taskNanos > 0 || host().laboursOverMessages()) {
             var turn = Turn.DELIVERY.ofNobody();
             await(done -> host().enqueue(taskNanos, turn, done));

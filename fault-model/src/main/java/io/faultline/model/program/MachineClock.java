@@ -25,7 +25,7 @@ final class MachineClock extends Clock {
         this.zone = zone;
     }
 
-    private long shown() {
+    private long readNanos() {
         var jvm = GuestJvm.here();
         return jvm == null ? clock.read() : jvm.outside(clock::read);
     }
@@ -42,12 +42,12 @@ final class MachineClock extends Clock {
 
     @Override
     public Instant instant() {
-        return Instant.ofEpochSecond(0, Platform.BEGINNING + shown());
+        return Instant.ofEpochSecond(0, Platform.DEFAULT_START_EPOCH_NANOS + readNanos());
     }
 
     @Override
     public long millis() {
-        return Math.floorDiv(Platform.BEGINNING + shown(), 1_000_000);
+        return Math.floorDiv(Platform.DEFAULT_START_EPOCH_NANOS + readNanos(), 1_000_000);
     }
 
     @Override

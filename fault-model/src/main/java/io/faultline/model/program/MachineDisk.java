@@ -26,7 +26,7 @@ public final class MachineDisk {
     private final Set<String> unreadable = new TreeSet<>();
 
     /// How many changes have been flushed or lost.
-    private long settled;
+    private long settledChangeCount;
 
     /// @param before the previous value; null if there was none
     private record Change(String name, Object before) {}
@@ -73,13 +73,13 @@ public final class MachineDisk {
 
     /// Makes all changes so far durable, in no virtual time.
     public void flush() {
-        settle(settled + unflushed.size());
+        settle(settledChangeCount + unflushed.size());
     }
 
     private void settle(long until) {
-        if (until > settled) {
-            unflushed.subList(0, (int) (until - settled)).clear();
-            settled = until;
+        if (until > settledChangeCount) {
+            unflushed.subList(0, (int) (until - settledChangeCount)).clear();
+            settledChangeCount = until;
         }
     }
 
@@ -89,14 +89,15 @@ public final class MachineDisk {
     /// @param takes the duration of the write, unless a fault slows the disk
     /// @throws IOException if the disk fails; nothing is lost as long as the node is up
     public void flush(Duration takes) throws IOException {
-        long until = settled + unflushed.size();
+        long until = settledChangeCount + unflushed.size();
         var changed = unflushed.stream().map(Change::name).toList();
         var transfer = new NodeDisk.Transfer(true);
         process.machine()
                 .await(done ->
                         process.host()
                                 .storage()
-                                .take(transfer, takes.toNanos(), Turn.DELIVERY.ofNobody(), done));
+                                .enqueue(
+                                        transfer, takes.toNanos(), Turn.DELIVERY.ofNobody(), done));
         if (transfer.hasFailed()) {
             throw new IOException("the disk of " + process.host() + " has failed");
         }

@@ -30,14 +30,14 @@ import java.util.Random;
 class Process extends Guest {
 
     /// A placeholder directory: the program has a [disk][Machine#disk] instead of files.
-    private static final Path NOWHERE = Path.of("/proc/none");
+    private static final Path PLACEHOLDER_DIRECTORY = Path.of("/proc/none");
 
     private final World world;
     private final Program program;
     private final MachineDisk disk;
     private final Random random;
     private final NetworkStack network;
-    private final OutputObserver printed = new OutputObserver();
+    private final OutputObserver output = new OutputObserver();
     private Machine machine;
     private GuestJvm jvm;
     private ProgramLoader loader;
@@ -70,24 +70,24 @@ class Process extends Guest {
         var command =
                 new ProcessSpec(
                         host().id(),
-                        loader.places(),
+                        loader.classPath(),
                         "",
                         List.of(),
                         Map.of(),
                         Map.of(),
-                        Optional.of(NOWHERE),
+                        Optional.of(PLACEHOLDER_DIRECTORY),
                         Duration.ZERO,
                         Optional.empty());
         jvm =
                 GuestJvm.start(
-                        new NodePlatform(this, command, network, printed::add, this::exited),
+                        new NodePlatform(this, command, network, output::add, this::exited),
                         loader,
                         () -> machine.run((Program) here(program)));
     }
 
     @NonEvent
     private void exited(int code) {
-        printed.end();
+        output.end();
         Kronos.observe(new ProgramExited(code));
     }
 
@@ -132,7 +132,7 @@ class Process extends Guest {
 
     /// Ends the run by throwing the exception in an event.
     public void end(Throwable thrown) {
-        throw Machine.<RuntimeException>undeclared(thrown);
+        throw Machine.<RuntimeException>sneakyThrow(thrown);
     }
 
     @Override
@@ -140,14 +140,14 @@ class Process extends Guest {
         if (machine != null
                 && machine.isUp()
                 && message instanceof AdapterMessage(var from, var what)) {
-            machine.arrive(from, here(what));
+            machine.enqueueMessage(from, here(what));
         }
     }
 
     /// Whether the program currently declares a role.
     @NonEvent
     public boolean plays(String role) {
-        return machine != null && machine.isUp() && machine.plays(role);
+        return machine != null && machine.isUp() && machine.hasRole(role);
     }
 
     void post(String to, AdapterMessage parcel) {
@@ -162,7 +162,7 @@ class Process extends Guest {
         }
         if (jvm != null) {
             jvm.kill();
-            printed.end();
+            output.end();
         }
         if (host().hasStopped()) {
             disk.flush();

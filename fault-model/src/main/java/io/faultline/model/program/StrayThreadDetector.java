@@ -22,7 +22,7 @@ public final class StrayThreadDetector {
 
     /// The methods that start threads. In programs threads are virtual; other actors must have
     /// none.
-    private static final Pattern THREADS =
+    private static final Pattern THREAD_START_METHODS =
             Pattern.compile(
                     "java/lang/Thread\\.start(VirtualThread)?"
                         + "|java/util/concurrent/Executors\\.new\\w+"
@@ -35,7 +35,7 @@ public final class StrayThreadDetector {
     /// Returns the class file with a call of [#noteThread] before each thread start.
     ///
     /// @param loader resolves the classes that the class refers to
-    static byte[] over(byte[] classFile, ClassLoader loader) {
+    static byte[] instrument(byte[] classFile, ClassLoader loader) {
         var known =
                 ClassHierarchyResolver.defaultResolver()
                         .orElse(ClassHierarchyResolver.ofResourceParsing(loader));
@@ -46,17 +46,21 @@ public final class StrayThreadDetector {
                         .anyMatch(it -> it instanceof MemberRefEntry to && startsThread(to));
         return startsThreads
                 ? classes.transformClass(
-                        type, ClassTransform.transformingMethodBodies(StrayThreadDetector::watch))
+                        type,
+                        ClassTransform.transformingMethodBodies(
+                                StrayThreadDetector::instrumentElement))
                 : classFile;
     }
 
     private static boolean startsThread(MemberRefEntry method) {
         var owner = method.owner().asInternalName();
         return owner.startsWith("java/")
-                && THREADS.matcher(owner + "." + method.name().stringValue()).matches();
+                && THREAD_START_METHODS
+                        .matcher(owner + "." + method.name().stringValue())
+                        .matches();
     }
 
-    private static void watch(CodeBuilder to, CodeElement element) {
+    private static void instrumentElement(CodeBuilder to, CodeElement element) {
         if (element instanceof InvokeInstruction call && startsThread(call.method())) {
             to.invokestatic(SELF, "noteThread", ConstantDescs.MTD_void);
         }

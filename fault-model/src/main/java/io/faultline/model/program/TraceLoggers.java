@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 /// real logger.
 public final class TraceLoggers {
 
-    private static final Pattern WRITTEN = Pattern.compile("INFO|WARN|ERROR");
-    private static final Pattern HOLE = Pattern.compile("\\{}");
+    private static final Pattern TRACED_LEVELS = Pattern.compile("INFO|WARN|ERROR");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{}");
 
     /// Identity hashes and addresses, as in `Object.toString`, which differ between JVMs.
     private static final Pattern ADDRESS = Pattern.compile("(@|/0x)[0-9a-f]{1,16}\\b");
@@ -61,7 +61,7 @@ public final class TraceLoggers {
                             || method.getDeclaringClass() == Object.class) {
                         return invoke(method, logger, arguments);
                     }
-                    boolean isWritten = WRITTEN.matcher(level).find();
+                    boolean isWritten = TRACED_LEVELS.matcher(level).find();
                     if (method.getReturnType() == boolean.class) {
                         return isWritten;
                     }
@@ -96,7 +96,8 @@ public final class TraceLoggers {
             }
         }
         var text =
-                HOLE.matcher(String.valueOf(arguments[at]))
+                PLACEHOLDER
+                        .matcher(String.valueOf(arguments[at]))
                         .replaceAll(hole ->
                                 Matcher.quoteReplacement(
                                         values.isEmpty() ? "{}" : values.remove().toString()));
@@ -108,7 +109,7 @@ public final class TraceLoggers {
         return new Platform(name, System.getLogger(name));
     }
 
-    private record Platform(String name, System.Logger outside) implements System.Logger {
+    private record Platform(String name, System.Logger delegate) implements System.Logger {
         @Override
         public String getName() {
             return name;
@@ -117,14 +118,14 @@ public final class TraceLoggers {
         @Override
         public boolean isLoggable(Level level) {
             return GuestJvm.here() == null
-                    ? outside.isLoggable(level)
+                    ? delegate.isLoggable(level)
                     : level.getSeverity() >= Level.INFO.getSeverity();
         }
 
         @Override
         public void log(Level level, ResourceBundle texts, String text, Throwable thrown) {
             if (GuestJvm.here() == null) {
-                outside.log(level, texts, text, thrown);
+                delegate.log(level, texts, text, thrown);
             } else if (isLoggable(level)) {
                 write(level.getName(), name, text, thrown);
             }
@@ -133,7 +134,7 @@ public final class TraceLoggers {
         @Override
         public void log(Level level, ResourceBundle texts, String format, Object... values) {
             if (GuestJvm.here() == null) {
-                outside.log(level, texts, format, values);
+                delegate.log(level, texts, format, values);
             } else if (isLoggable(level)) {
                 var text =
                         values == null || values.length == 0
@@ -150,24 +151,24 @@ public final class TraceLoggers {
     }
 
     private static final class Util extends Logger {
-        private final Logger outside;
+        private final Logger delegate;
 
         Util(String name) {
             super(name, null);
-            outside = getLogger(name);
+            delegate = getLogger(name);
         }
 
         @Override
         public boolean isLoggable(Level level) {
             return GuestJvm.here() == null
-                    ? outside.isLoggable(level)
+                    ? delegate.isLoggable(level)
                     : level.intValue() >= Level.INFO.intValue();
         }
 
         @Override
         public void log(LogRecord line) {
             if (GuestJvm.here() == null) {
-                outside.log(line);
+                delegate.log(line);
             } else if (isLoggable(line.getLevel())) {
                 var values = line.getParameters();
                 var text =

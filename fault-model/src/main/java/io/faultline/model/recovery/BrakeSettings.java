@@ -42,7 +42,7 @@ public record BrakeSettings(
     }
 
     /// The time until the rate limit has admitted the given number of waiting recoveries.
-    public Duration longest(int recoveries) {
+    public Duration timeToAdmit(int recoveries) {
         return rate.map(often ->
                         Duration.ofNanos(interval(often))
                                 .multipliedBy(Math.max(0, recoveries - burst)))

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 final class BucketCopies {
 
     private final CoordinatorContext context;
-    private final IntFunction<Bucket> known;
-    private final SequencedMap<Long, Copy> open = new LinkedHashMap<>();
+    private final IntFunction<Bucket> currentAssignment;
+    private final SequencedMap<Long, Copy> pendingCopies = new LinkedHashMap<>();
     private final Map<Integer, SequencedSet<Copy>> byBucket = new HashMap<>(); // never iterated
     private final Map<PartitionId, SequencedSet<Copy>> byReceiver = new HashMap<>(); // nor is this
-    private final LongSupplier numbers;
+    private final LongSupplier orderNumbers;
     private List<Mover> movers = List.of();
 
     /// A transfer in progress.
@@ -37,8 +37,8 @@ final class BucketCopies {
         final int bucket;
         final PartitionId to;
         final Optional<BucketPlan> plan;
-        private final Set<Integer> batches = new HashSet<>(); // never iterated
-        private int missing;
+        private final Set<Integer> receivedBatches = new HashSet<>(); // never iterated
+        private int missingEntities;
 
         /// @param plan the change of ownership that needs the copy; empty for a new replica
         Copy(int bucket, PartitionId to, Optional<BucketPlan> plan) {
@@ -48,26 +48,29 @@ final class BucketCopies {
         }
     }
 
-    /// @param known the current assignment of a bucket
-    /// @param numbers the source of sequence numbers for the coordinator's bucket messages
-    BucketCopies(CoordinatorContext context, IntFunction<Bucket> known, LongSupplier numbers) {
+    /// @param currentAssignment the current assignment of a bucket
+    /// @param orderNumbers the source of sequence numbers for the coordinator's bucket messages
+    BucketCopies(
+            CoordinatorContext context,
+            IntFunction<Bucket> currentAssignment,
+            LongSupplier orderNumbers) {
         this.context = context;
-        this.known = known;
-        this.numbers = numbers;
+        this.currentAssignment = currentAssignment;
+        this.orderNumbers = orderNumbers;
     }
 
     /// Sets the actors that transfer data, in rank order.
-    void meet(List<Mover> movers) {
+    void setMovers(List<Mover> movers) {
         this.movers = movers;
     }
 
     /// Orders the owner of a bucket to send a copy.
-    void order(Copy copy) {
-        var bucket = known.apply(copy.bucket);
-        copy.batches.clear();
-        copy.missing = bucket.entities();
-        long order = numbers.getAsLong();
-        open.put(order, copy);
+    void requestCopy(Copy copy) {
+        var bucket = currentAssignment.apply(copy.bucket);
+        copy.receivedBatches.clear();
+        copy.missingEntities = bucket.entities();
+        long order = orderNumbers.getAsLong();
+        pendingCopies.put(order, copy);
         byBucket.computeIfAbsent(copy.bucket, _ -> new LinkedHashSet<>()).add(copy);
         byReceiver.computeIfAbsent(copy.to, _ -> new LinkedHashSet<>()).add(copy);
         context.send(
@@ -83,35 +86,36 @@ final class BucketCopies {
     /// Records the arrival of a batch, ignoring duplicates.
     ///
     /// @return the copy, if this batch completes it
-    Optional<Copy> arrived(Message.Transferred batch) {
-        var copy = open.get(batch.order());
-        if (copy == null || !copy.batches.add(batch.batch())) {
+    Optional<Copy> recordBatch(Message.Transferred batch) {
+        var copy = pendingCopies.get(batch.order());
+        if (copy == null || !copy.receivedBatches.add(batch.batch())) {
             return Optional.empty();
         }
-        copy.missing -= batch.entities();
-        if (copy.missing > 0) {
+        copy.missingEntities -= batch.entities();
+        if (copy.missingEntities > 0) {
             return Optional.empty();
         }
-        open.remove(batch.order());
+        pendingCopies.remove(batch.order());
         forget(copy);
         return Optional.of(copy);
     }
 
     /// Matches the transfers that a shard sends or receives.
-    Predicate<Copy> of(PartitionId partition) {
+    Predicate<Copy> involving(PartitionId partition) {
         return copy ->
-                copy.to.equals(partition) || known.apply(copy.bucket).owner().equals(partition);
+                copy.to.equals(partition)
+                        || currentAssignment.apply(copy.bucket).owner().equals(partition);
     }
 
     /// Restarts the matching transfers, whose data was lost.
-    void renew(Predicate<Copy> which) {
-        cancel(which).forEach(this::order);
+    void restart(Predicate<Copy> which) {
+        cancel(which).forEach(this::requestCopy);
     }
 
     /// Cancels the matching transfers, and returns them.
     List<Copy> cancel(Predicate<Copy> which) {
-        var cancelled = open.values().stream().filter(which).toList();
-        open.values().removeIf(which);
+        var cancelled = pendingCopies.values().stream().filter(which).toList();
+        pendingCopies.values().removeIf(which);
         cancelled.forEach(this::forget);
         return cancelled;
     }
@@ -122,12 +126,12 @@ final class BucketCopies {
     }
 
     /// The transfers that create replicas.
-    Stream<Copy> replicas() {
-        return open.values().stream().filter(copy -> copy.plan.isEmpty());
+    Stream<Copy> replicaTransfers() {
+        return pendingCopies.values().stream().filter(copy -> copy.plan.isEmpty());
     }
 
     /// Whether a bucket has a transfer in progress.
-    boolean areUnderWay(int bucket) {
+    boolean isInTransfer(int bucket) {
         return !receivers(bucket).isEmpty();
     }
 
@@ -139,8 +143,8 @@ final class BucketCopies {
     }
 
     /// The buckets that are being transferred to a shard.
-    Stream<Bucket> to(PartitionId partition) {
+    Stream<Bucket> bucketsInTransferTo(PartitionId partition) {
         return byReceiver.getOrDefault(partition, new LinkedHashSet<>()).stream()
-                .map(copy -> known.apply(copy.bucket));
+                .map(copy -> currentAssignment.apply(copy.bucket));
     }
 }

@@ -13,22 +13,23 @@ import java.util.function.IntConsumer;
 final class BucketPlan {
 
     final PartitionId to;
-    final Optional<IntConsumer> gift;
-    final long since = Kronos.currentTime();
+    final Optional<IntConsumer> balancingCallback;
+    final long startedAt = Kronos.currentTime();
     final SortedSet<Integer> buckets = new TreeSet<>();
-    final SortedSet<Integer> missing = new TreeSet<>();
+    final SortedSet<Integer> missingBuckets = new TreeSet<>();
     boolean hasBegun;
     boolean isComplete;
     Optional<Runnable> whenComplete = Optional.empty();
 
-    /// @param gift for load balancing, receives the number of entities moved; empty for a recovery
-    BucketPlan(PartitionId to, Optional<IntConsumer> gift) {
+    /// @param balancingCallback for load balancing, receives the number of entities moved; empty
+    ///   for a recovery
+    BucketPlan(PartitionId to, Optional<IntConsumer> balancingCallback) {
         this.to = to;
-        this.gift = gift;
+        this.balancingCallback = balancingCallback;
     }
 
     void withdraw(int bucket) {
         buckets.remove(bucket);
-        missing.remove(bucket);
+        missingBuckets.remove(bucket);
     }
 }

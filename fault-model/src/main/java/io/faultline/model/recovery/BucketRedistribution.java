@@ -54,14 +54,14 @@ final class BucketRedistribution implements Redistribution {
     private final FailoverTracker failovers;
 
     private final SequencedMap<PartitionId, BucketPlan> recoveries = new LinkedHashMap<>();
-    private final List<BucketPlan> gifts = new ArrayList<>();
+    private final List<BucketPlan> balancingPlans = new ArrayList<>();
     private final SortedSet<Integer> orphans = new TreeSet<>();
-    private final SortedSet<PartitionId> untold = new TreeSet<>();
-    private final Map<PartitionId, Long> told = new HashMap<>(); // never iterated
+    private final SortedSet<PartitionId> shardsToNotify = new TreeSet<>();
+    private final Map<PartitionId, Long> sentVersions = new HashMap<>(); // never iterated
     // What a new leader has yet to learn: the shards that have not reported, and the buckets that
     // no shard has mentioned. It sends the former no assignments, and does not reassign the latter.
-    private final Set<PartitionId> silent = new HashSet<>(); // never iterated
-    private final BitSet unknown = new BitSet();
+    private final Set<PartitionId> unreportedShards = new HashSet<>(); // never iterated
+    private final BitSet unknownBuckets = new BitSet();
     private final Set<PartitionId> takenOver = new HashSet<>(); // never iterated
     private List<Keeper> keepers = List.of();
     private long version;
@@ -79,8 +79,8 @@ final class BucketRedistribution implements Redistribution {
         this.hasSpread = settings.spread().isPresent();
         this.failovers = new FailoverTracker(settings);
         this.healthy =
-                failovers.areFinal()
-                        ? healthy.and(partition -> !failovers.isForgotten(partition))
+                failovers.isTakeoverPermanent()
+                        ? healthy.and(partition -> !failovers.isReplacedWithoutFencing(partition))
                         : healthy;
         this.survivors = new Survivors(total, this.healthy);
         this.context = context;
@@ -97,8 +97,8 @@ final class BucketRedistribution implements Redistribution {
         this.isFirstTerm = earlier == 0;
         this.version = earlier;
         if (!isFirstTerm) {
-            silent.addAll(topology.partitionIds());
-            unknown.set(0, topology.buckets().orElseThrow().count());
+            unreportedShards.addAll(topology.partitionIds());
+            unknownBuckets.set(0, topology.buckets().orElseThrow().count());
         }
     }
 
@@ -112,7 +112,7 @@ final class BucketRedistribution implements Redistribution {
     @Override
     public void inherit(Redistribution before) {
         if (before instanceof BucketRedistribution buckets) {
-            map.inherit(buckets.map);
+            map.adoptAll(buckets.map);
             replicas.inherit(buckets.replicas);
         }
     }
@@ -121,13 +121,13 @@ final class BucketRedistribution implements Redistribution {
     @Override
     public void meet(List<Partition> partitions, List<Mover> movers) {
         keepers = partitions.stream().flatMap(each -> each.keeper().stream()).toList();
-        copies.meet(movers);
+        copies.setMovers(movers);
         if (!isFirstTerm) {
-            partitions.forEach(partition -> ask(partition.id()));
+            partitions.forEach(partition -> requestBuckets(partition.id()));
         }
     }
 
-    private void ask(PartitionId partition) {
+    private void requestBuckets(PartitionId partition) {
         context.send(keepers.get(partition.rank()), new Message.AskForBuckets(partition));
     }
 
@@ -138,7 +138,7 @@ final class BucketRedistribution implements Redistribution {
         if (phase == RecoveryPhase.REBALANCING) {
             var plan = new BucketPlan(recovered, Optional.empty());
             recoveries.put(recovered, plan);
-            if (isUp || failovers.areCompleteWithout()) {
+            if (isUp || failovers.completesWithoutFailedShard()) {
                 begin(plan);
             }
         }
@@ -162,7 +162,7 @@ final class BucketRedistribution implements Redistribution {
         } else if (phase == RecoveryPhase.REBALANCING) {
             handOver(recoveries.remove(recovered));
         }
-        tell();
+        sendAssignments();
     }
 
     @Override
@@ -174,15 +174,15 @@ final class BucketRedistribution implements Redistribution {
     }
 
     private void begin(BucketPlan plan) {
-        if (failovers.areFinal()) {
+        if (failovers.isTakeoverPermanent()) {
             begin(plan, List.of());
             return;
         }
         var group =
                 hasSpread
-                        ? map.heirsOf(plan.to).stream().filter(healthy).toList()
+                        ? map.successorsOf(plan.to).stream().filter(healthy).toList()
                         : survivors.without(plan.to, OptionalInt.empty());
-        begin(plan, map.fill(plan.to, group, this::isFree));
+        begin(plan, map.chooseBucketsToRebalance(plan.to, group, this::isMovable));
     }
 
     private void begin(BucketPlan plan, List<Bucket> buckets) {
@@ -190,53 +190,56 @@ final class BucketRedistribution implements Redistribution {
         for (var bucket : buckets) {
             plan.buckets.add(bucket.id());
             if (!bucket.replicas().contains(plan.to)) {
-                plan.missing.add(bucket.id());
-                copies.order(new Copy(bucket.id(), plan.to, Optional.of(plan)));
+                plan.missingBuckets.add(bucket.id());
+                copies.requestCopy(new Copy(bucket.id(), plan.to, Optional.of(plan)));
             }
         }
         completeIfNothingIsMissing(plan);
     }
 
     /// Whether a bucket can be moved: it is known, intact and not part of another move.
-    private boolean isFree(Bucket bucket) {
+    private boolean isMovable(Bucket bucket) {
         return bucket.from().isEmpty()
-                && !unknown.get(bucket.id())
-                && !map.isBare(bucket.id())
-                && everyPlan().noneMatch(plan -> plan.buckets.contains(bucket.id()));
+                && !unknownBuckets.get(bucket.id())
+                && !map.hasOwnerLostData(bucket.id())
+                && allPlans().noneMatch(plan -> plan.buckets.contains(bucket.id()));
     }
 
-    private Stream<BucketPlan> everyPlan() {
-        return Stream.concat(recoveries.values().stream(), gifts.stream());
+    private Stream<BucketPlan> allPlans() {
+        return Stream.concat(recoveries.values().stream(), balancingPlans.stream());
     }
 
     private void completeIfNothingIsMissing(BucketPlan plan) {
-        if (plan.isComplete || !plan.hasBegun || !plan.missing.isEmpty()) {
+        if (plan.isComplete || !plan.hasBegun || !plan.missingBuckets.isEmpty()) {
             return;
         }
         plan.isComplete = true;
         int entities = plan.buckets.stream().mapToInt(id -> map.get(id).entities()).sum();
-        if (plan.gift.isPresent()) {
-            gifts.remove(plan);
+        if (plan.balancingCallback.isPresent()) {
+            balancingPlans.remove(plan);
             handOver(plan);
-            plan.gift.get().accept(entities);
+            plan.balancingCallback.get().accept(entities);
         } else {
             Kronos.observe(
                     new TransferCompleted(
                             plan.to,
                             RecoveryPhase.REBALANCING,
                             entities,
-                            Duration.ofNanos(Kronos.currentTime() - plan.since)));
+                            Duration.ofNanos(Kronos.currentTime() - plan.startedAt)));
             plan.whenComplete.ifPresent(call -> Kronos.after(0, Turn.DELIVERY.of(plan.to), call));
         }
     }
 
     @Override
     public void balance(PartitionId from, PartitionId to, int entities, IntConsumer whenDone) {
-        var buckets = entities > 0 ? map.gift(from, to, entities, this::isFree) : List.<Bucket>of();
+        var buckets =
+                entities > 0
+                        ? map.chooseBucketsToMove(from, to, entities, this::isMovable)
+                        : List.<Bucket>of();
         var gift = new BucketPlan(to, Optional.of(whenDone));
-        gifts.add(gift);
+        balancingPlans.add(gift);
         begin(gift, buckets);
-        tell();
+        sendAssignments();
     }
 
     // Decisions. A superseded coordinator makes none: a shard that still obeys it would delete a
@@ -250,14 +253,14 @@ final class BucketRedistribution implements Redistribution {
         var moved = new Moves();
         for (var bucket : buckets) {
             var heir =
-                    unknown.get(bucket.id())
+                    unknownBuckets.get(bucket.id())
                             ? Optional.<PartitionId>empty()
-                            : map.heir(bucket.id(), healthy)
+                            : map.chooseSuccessor(bucket.id(), healthy)
                                     .or(() -> bucket.from().filter(healthy));
             if (heir.isPresent()) {
                 orphans.remove(bucket.id());
                 failovers.promoted(heir.get(), bucket.owner());
-                decide(bucket, map.promote(bucket.id(), heir.get()));
+                recordAssignment(bucket, map.promote(bucket.id(), heir.get()));
                 replicas.lost(bucket.owner(), List.of(bucket));
                 moved.add(bucket, heir.get());
                 sendFromNewOwner(bucket.id());
@@ -272,12 +275,12 @@ final class BucketRedistribution implements Redistribution {
     /// Restarts a bucket's transfers from its new owner, and drops any transfer to that owner.
     private void sendFromNewOwner(int bucket) {
         var owner = map.get(bucket).owner();
-        if (copies.areUnderWay(bucket)) {
+        if (copies.isInTransfer(bucket)) {
             copies.cancel(copy -> copy.bucket == bucket).stream()
                     .filter(copy -> !copy.to.equals(owner))
-                    .forEach(copies::order);
+                    .forEach(copies::requestCopy);
         }
-        for (var plan : everyPlan().filter(each -> each.to.equals(owner)).toList()) {
+        for (var plan : allPlans().filter(each -> each.to.equals(owner)).toList()) {
             plan.withdraw(bucket);
             completeIfNothingIsMissing(plan);
         }
@@ -290,7 +293,7 @@ final class BucketRedistribution implements Redistribution {
         var moved = new Moves();
         for (int id : plan.buckets) {
             var bucket = map.get(id);
-            decide(bucket, map.handOver(id, plan.to));
+            recordAssignment(bucket, map.handOver(id, plan.to));
             moved.add(bucket, plan.to);
         }
         moved.observe();
@@ -311,47 +314,50 @@ final class BucketRedistribution implements Redistribution {
         }
     }
 
-    private void decide(Bucket before, Bucket after) {
+    private void recordAssignment(Bucket before, Bucket after) {
         Kronos.observe(
                 new BucketAssigned(after.id(), after.epoch(), after.owner(), after.replicas()));
-        before.parties().forEach(untold::add);
-        after.parties().forEach(untold::add);
+        before.involvedShards().forEach(shardsToNotify::add);
+        after.involvedShards().forEach(shardsToNotify::add);
     }
 
     /// Sends new assignments to the shards affected by the latest decisions.
-    private void tell() {
-        var those = List.copyOf(untold);
-        untold.clear();
+    private void sendAssignments() {
+        var those = List.copyOf(shardsToNotify);
+        shardsToNotify.clear();
         those.forEach(this::assign);
     }
 
     @Override
     public void assign(PartitionId partition) {
-        if (failovers.isForgotten(partition)) {
+        if (failovers.isReplacedWithoutFencing(partition)) {
             return;
         }
         if (failovers.isFenced(partition)) {
-            told.put(partition, ++version);
+            sentVersions.put(partition, ++version);
             context.send(keepers.get(partition.rank()), new Message.StepDown(partition, version));
             return;
         }
-        if (silent.contains(partition)) {
-            untold.add(partition);
+        if (unreportedShards.contains(partition)) {
+            shardsToNotify.add(partition);
             return;
         }
         var buckets =
-                Stream.of(map.of(partition).stream(), copies.to(partition), plannedFor(partition))
+                Stream.of(
+                                map.bucketsInvolving(partition).stream(),
+                                copies.bucketsInTransferTo(partition),
+                                plannedFor(partition))
                         .flatMap(some -> some)
                         .distinct()
                         .toList();
-        told.put(partition, ++version);
+        sentVersions.put(partition, ++version);
         context.send(
                 keepers.get(partition.rank()),
                 new Message.AssignBuckets(partition, buckets, version));
     }
 
     private Stream<Bucket> plannedFor(PartitionId partition) {
-        return everyPlan()
+        return allPlans()
                 .filter(plan -> plan.to.equals(partition))
                 .flatMap(plan -> plan.buckets.stream())
                 .map(map::get);
@@ -361,85 +367,89 @@ final class BucketRedistribution implements Redistribution {
 
     @Override
     public void transferred(Message.Transferred batch) {
-        copies.arrived(batch)
+        copies.recordBatch(batch)
                 .ifPresent(copy -> {
                     if (copy.plan.isPresent()) {
-                        copy.plan.get().missing.remove(copy.bucket);
+                        copy.plan.get().missingBuckets.remove(copy.bucket);
                         completeIfNothingIsMissing(copy.plan.get());
-                    } else if (map.missing(copy.bucket) > 0 && !context.isSuperseded()) {
-                        decide(map.get(copy.bucket), map.addReplica(copy.bucket, copy.to));
+                    } else if (map.missingReplicaCount(copy.bucket) > 0
+                            && !context.isSuperseded()) {
+                        recordAssignment(
+                                map.get(copy.bucket), map.addReplica(copy.bucket, copy.to));
                     } else {
-                        untold.add(copy.to);
+                        shardsToNotify.add(copy.to);
                     }
                 });
-        tell();
+        sendAssignments();
     }
 
     @Override
     public void stored(Message.StoredBuckets stored) {
         var partition = stored.partition();
-        boolean isFirst = silent.remove(partition);
+        boolean isFirst = unreportedShards.remove(partition);
         var ids = new TreeSet<Integer>();
         for (var bucket : stored.buckets()) {
             ids.add(bucket.id());
-            map.learn(bucket);
-            unknown.clear(bucket.id());
+            map.adoptIfNewer(bucket);
+            unknownBuckets.clear(bucket.id());
             if (isFirst && takenOver.contains(map.get(bucket.id()).owner())) {
                 orphans.add(bucket.id());
             }
             if (bucket.owner().equals(partition) && bucket.from().isEmpty()) {
-                handedOver(bucket);
+                onHandoverCompleted(bucket);
             }
         }
         if (isFirst) {
             if (healthy.test(partition)) {
-                replicas.returned(partition);
+                replicas.onShardReturned(partition);
             }
             resume();
-        } else if (told.getOrDefault(partition, 0L) == stored.version()) {
-            lacks(
+        } else if (sentVersions.getOrDefault(partition, 0L) == stored.version()) {
+            onBucketsLost(
                     partition,
-                    map.of(partition).stream().filter(it -> !ids.contains(it.id())).toList());
+                    map.bucketsInvolving(partition).stream()
+                            .filter(it -> !ids.contains(it.id()))
+                            .toList());
         }
-        tell();
+        sendAssignments();
     }
 
-    private void handedOver(Bucket bucket) {
+    private void onHandoverCompleted(Bucket bucket) {
         var known = map.get(bucket.id());
         if (known.epoch() == bucket.epoch()
                 && known.from().isPresent()
                 && !context.isSuperseded()) {
-            map.settle(bucket.id());
-            untold.add(known.from().get());
+            map.completeHandover(bucket.id());
+            shardsToNotify.add(known.from().get());
         }
     }
 
     /// Handles a shard that has lost buckets that it should store.
-    private void lacks(PartitionId partition, List<Bucket> buckets) {
+    private void onBucketsLost(PartitionId partition, List<Bucket> buckets) {
         var own = buckets.stream().filter(it -> it.owner().equals(partition)).toList();
-        own.forEach(bucket -> map.lostByOwner(bucket.id()));
+        own.forEach(bucket -> map.recordOwnerDataLoss(bucket.id()));
         takeOver(own);
-        withoutReplicas(partition, buckets);
-        withoutFormerOwner(partition, buckets);
+        removeReplicas(partition, buckets);
+        settleAbandonedHandovers(partition, buckets);
         if (healthy.test(partition)) {
-            replicas.returned(partition);
+            replicas.onShardReturned(partition);
         }
     }
 
-    private void withoutReplicas(PartitionId partition, List<Bucket> buckets) {
+    private void removeReplicas(PartitionId partition, List<Bucket> buckets) {
         if (context.isSuperseded()) {
             return;
         }
         var lost = buckets.stream().filter(it -> it.replicas().contains(partition)).toList();
-        lost.forEach(bucket -> decide(bucket, map.removeReplica(bucket.id(), partition)));
+        lost.forEach(bucket -> recordAssignment(bucket, map.removeReplica(bucket.id(), partition)));
         replicas.lost(partition, lost);
     }
 
     /// Settles the handovers that a shard can no longer complete.
-    private void withoutFormerOwner(PartitionId partition, List<Bucket> buckets) {
+    private void settleAbandonedHandovers(PartitionId partition, List<Bucket> buckets) {
         for (var bucket : buckets) {
             if (bucket.from().filter(partition::equals).isPresent() && !context.isSuperseded()) {
-                untold.addAll(map.settle(bucket.id()).parties().toList());
+                shardsToNotify.addAll(map.completeHandover(bucket.id()).involvedShards().toList());
             }
         }
     }
@@ -447,28 +457,28 @@ final class BucketRedistribution implements Redistribution {
     /// A restarted shard has been sent its assignment, and serves the buckets that it still has.
     @Override
     public void joined(PartitionId partition) {
-        if (silent.contains(partition)) {
-            ask(partition);
+        if (unreportedShards.contains(partition)) {
+            requestBuckets(partition);
         }
-        if (failovers.joined(partition)) {
-            replicas.returned(partition);
+        if (failovers.readmit(partition)) {
+            replicas.onShardReturned(partition);
             assign(partition);
         }
         orphans.removeIf(bucket -> map.get(bucket).owner().equals(partition));
-        copies.renew(copies.of(partition));
+        copies.restart(copies.involving(partition));
         var plan = recoveries.get(partition);
         if (plan != null && !plan.hasBegun) {
             begin(plan);
         }
-        map.ownedBy(partition).forEach(bucket -> bucket.from().ifPresent(untold::add));
-        tell();
+        map.ownedBy(partition).forEach(bucket -> bucket.from().ifPresent(shardsToNotify::add));
+        sendAssignments();
     }
 
     @Override
     public void restarted() {
-        copies.renew(_ -> true);
+        copies.restart(_ -> true);
         recoveries.values().stream().filter(plan -> !plan.hasBegun).toList().forEach(this::begin);
-        tell();
+        sendAssignments();
     }
 
     /// A bucket receives no writes while its owner does not serve it, so its replicas stay valid
@@ -477,27 +487,27 @@ final class BucketRedistribution implements Redistribution {
     public void failed(PartitionId partition) {
         var own = recoveries.get(partition);
         Predicate<Copy> isOwn = copy -> own != null && copy.plan.filter(own::equals).isPresent();
-        for (var copy : copies.cancel(copies.of(partition).and(isOwn.negate()))) {
+        for (var copy : copies.cancel(copies.involving(partition).and(isOwn.negate()))) {
             if (copy.plan.isEmpty()) {
                 replicas.lost(copy.to, List.of(map.get(copy.bucket)));
             }
         }
-        for (var plan : everyPlan().toList()) {
-            if (plan.gift.isPresent() && plan.to.equals(partition)) {
+        for (var plan : allPlans().toList()) {
+            if (plan.balancingCallback.isPresent() && plan.to.equals(partition)) {
                 plan.buckets.clear();
-                plan.missing.clear();
+                plan.missingBuckets.clear();
             }
             map.ownedBy(partition).forEach(bucket -> plan.withdraw(bucket.id()));
             completeIfNothingIsMissing(plan);
         }
-        var concerned = map.of(partition);
-        withoutReplicas(partition, concerned.stream().filter(this::isServed).toList());
-        withoutFormerOwner(partition, concerned);
-        failovers.failed(partition);
+        var concerned = map.bucketsInvolving(partition);
+        removeReplicas(partition, concerned.stream().filter(this::isServed).toList());
+        settleAbandonedHandovers(partition, concerned);
+        failovers.onShardFailed(partition);
         if (failovers.isFenced(partition)) {
-            untold.add(partition);
+            shardsToNotify.add(partition);
         }
-        tell();
+        sendAssignments();
     }
 
     @Override
@@ -512,18 +522,18 @@ final class BucketRedistribution implements Redistribution {
 
     private boolean isServed(Bucket bucket) {
         return healthy.test(bucket.owner())
-                && !unknown.get(bucket.id())
-                && !map.isBare(bucket.id());
+                && !unknownBuckets.get(bucket.id())
+                && !map.hasOwnerLostData(bucket.id());
     }
 
     @Override
     public void returned(PartitionId partition) {
         takenOver.remove(partition);
-        if (failovers.returned(partition)) {
-            untold.add(partition);
+        if (failovers.liftFence(partition)) {
+            shardsToNotify.add(partition);
         }
-        if (!failovers.isForgotten(partition)) {
-            replicas.returned(partition);
+        if (!failovers.isReplacedWithoutFencing(partition)) {
+            replicas.onShardReturned(partition);
         }
         resume();
     }
@@ -533,6 +543,6 @@ final class BucketRedistribution implements Redistribution {
     public void resume() {
         orphans.removeIf(bucket -> isServed(map.get(bucket)));
         takeOver(orphans.stream().map(map::get).toList());
-        tell();
+        sendAssignments();
     }
 }

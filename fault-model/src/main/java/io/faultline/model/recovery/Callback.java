@@ -5,11 +5,11 @@ package io.faultline.model.recovery;
 /// name and subject label the task in the event log.
 ///
 /// @param name the description in the event log
-/// @param about the subject, such as a shard
-record Callback(String name, Object about, Runnable code) {
+/// @param subject the subject, such as a shard
+record Callback(String name, Object subject, Runnable code) {
 
     @Override
     public String toString() {
-        return name + " " + about;
+        return name + " " + subject;
     }
 }

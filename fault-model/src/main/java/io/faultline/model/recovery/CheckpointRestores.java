@@ -15,14 +15,14 @@ import java.util.Optional;
 final class CheckpointRestores {
 
     private final CoordinatorContext context;
-    private final Map<PartitionId, Question> questions = new HashMap<>(); // never iterated
-    private long asked;
+    private final Map<PartitionId, Question> requests = new HashMap<>(); // never iterated
+    private long requestCount;
 
     /// The latest request to a shard, and its response.
     private static final class Question {
         private final long number;
         private Optional<Boolean> answer = Optional.empty();
-        private Optional<Runnable> waiting = Optional.empty();
+        private Optional<Runnable> whenComplete = Optional.empty();
 
         Question(long number) {
             this.number = number;
@@ -34,58 +34,58 @@ final class CheckpointRestores {
     }
 
     /// Notes that a shard must restore its state as soon as its node is up.
-    void await(PartitionId partition) {
-        questions.put(partition, new Question(++asked));
+    void requireRestore(PartitionId partition) {
+        requests.put(partition, new Question(++requestCount));
     }
 
     /// Sends the pending request, if any, now that the shard's node is up.
     void begin(PartitionId partition) {
-        if (questions.containsKey(partition)) {
-            ask(partition);
+        if (requests.containsKey(partition)) {
+            sendRequest(partition);
         }
     }
 
-    private void ask(PartitionId partition) {
-        context.send(partition, new Restore(partition, questions.get(partition).number));
+    private void sendRequest(PartitionId partition) {
+        context.send(partition, new Restore(partition, requests.get(partition).number));
     }
 
     /// Resends an unanswered request to a shard that has restarted.
-    void joined(PartitionId partition) {
-        var question = questions.get(partition);
+    void onShardRestarted(PartitionId partition) {
+        var question = requests.get(partition);
         if (question != null && question.answer.isEmpty()) {
-            ask(partition);
+            sendRequest(partition);
         }
     }
 
-    void answered(Restored answer) {
-        var question = questions.get(answer.partition());
+    void onResponse(Restored answer) {
+        var question = requests.get(answer.partition());
         if (question != null && question.number == answer.number()) {
             question.answer = Optional.of(answer.succeeded());
-            question.waiting.ifPresent(
+            question.whenComplete.ifPresent(
                     call -> Kronos.after(0, Turn.DELIVERY.of(answer.partition()), call));
-            question.waiting = Optional.empty();
+            question.whenComplete = Optional.empty();
         }
     }
 
     /// Whether no response is outstanding from a shard. If one is, `whenComplete` runs when it
     /// arrives.
     boolean isComplete(PartitionId partition, Runnable whenComplete) {
-        var question = questions.get(partition);
+        var question = requests.get(partition);
         if (question == null || question.answer.isPresent()) {
             return true;
         }
-        question.waiting = Optional.of(whenComplete);
+        question.whenComplete = Optional.of(whenComplete);
         return false;
     }
 
     /// Whether a shard has reported that it cannot restore its state.
     boolean hasFailed(PartitionId partition) {
-        var question = questions.get(partition);
+        var question = requests.get(partition);
         return question != null && question.answer.equals(Optional.of(false));
     }
 
     /// Forgets the request at the end of an attempt, so that a late response is ignored.
-    void over(PartitionId partition) {
-        questions.remove(partition);
+    void endAttempt(PartitionId partition) {
+        requests.remove(partition);
     }
 }

@@ -159,7 +159,7 @@ public final class Coordinator extends Actor implements FaultHandler {
         lookout.ifPresent(all ->
                 partitions.forEach(
                         partition -> partition.beHeardBy(all.listenersTo(partition.id()))));
-        mandate.ifPresent(held -> held.meet(partitions, this));
+        mandate.ifPresent(held -> held.attachShards(partitions, this));
     }
 
     /// Introduces the partitions to a controller that is still to take office. They send it nothing
@@ -231,7 +231,7 @@ public final class Coordinator extends Actor implements FaultHandler {
         var given =
                 new CoordinatorTerm(
                         term, rules, topology, view, succession.hazards(), context, this::follow);
-        succession.last().ifPresent(before -> given.inherit(before.mandate()));
+        succession.latestCoordinator().ifPresent(before -> given.inherit(before.term()));
         succession.enter(view, given);
         mandate = Optional.of(given);
     }
@@ -245,7 +245,7 @@ public final class Coordinator extends Actor implements FaultHandler {
                     appoint(term);
                     Kronos.observe(new MandateTaken(toString(), term));
                     mandate.ifPresent(taken -> {
-                        taken.meet(partitions, this);
+                        taken.attachShards(partitions, this);
                         topology.partitionIds().stream()
                                 .filter(id -> suspicions.status(id) == PartitionStatus.FAILED)
                                 .forEach(taken.recoveries()::failed);
@@ -267,12 +267,12 @@ public final class Coordinator extends Actor implements FaultHandler {
         }
         isOutOfOffice = false;
         Kronos.observe(new MandateTaken(toString(), term));
-        succession.last().ifPresent(before -> adopt(before.view(), silent));
+        succession.latestCoordinator().ifPresent(before -> adopt(before.view(), silent));
         appoint(term);
         lookout.ifPresent(HeartbeatListeners::start);
         var taken = mandate.orElseThrow();
-        taken.meet(partitions, this);
-        taken.restarted();
+        taken.attachShards(partitions, this);
+        taken.onCoordinatorRestarted();
         topology.partitionIds().stream()
                 .filter(id -> suspicions.status(id) == PartitionStatus.FAILED)
                 .forEach(taken.recoveries()::failed);
@@ -318,7 +318,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     /// A recovery was complete at the instant at which the controller left office, as when both
     /// were due during a pause. Its partition is healthy, unless a successor has judged already.
     public void recovered(PartitionId partition) {
-        if (succession.last().filter(last -> last.view() == view).isPresent()) {
+        if (succession.latestCoordinator().filter(last -> last.view() == view).isPresent()) {
             suspicions.restore(partition, StatusReason.RECOVERED).ifPresent(this::follow);
         }
     }
@@ -481,7 +481,7 @@ public final class Coordinator extends Actor implements FaultHandler {
         switch (message) {
             case Message.Join(var partition, var incarnation) -> {
                 if (joins.isNew(partition, incarnation, 1)) {
-                    mandate.ifPresent(held -> held.joined(partition));
+                    mandate.ifPresent(held -> held.onShardJoined(partition));
                 }
             }
             case Message.Goodbye(var partition, var incarnation) -> {
@@ -526,7 +526,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        mandate.ifPresent(CoordinatorTerm::restarted);
+        mandate.ifPresent(CoordinatorTerm::onCoordinatorRestarted);
     }
 
     // What operators do.
@@ -541,7 +541,7 @@ public final class Coordinator extends Actor implements FaultHandler {
                 () -> this.operatorHeal(partition),
                 () -> {
                     suspicions.restore(partition, StatusReason.OPERATOR).ifPresent(this::follow);
-                    mandate.ifPresent(held -> held.healed(partition));
+                    mandate.ifPresent(held -> held.onShardRepaired(partition));
                 });
     }
 

@@ -28,15 +28,15 @@ final class CoordinatorTerm {
     private final long term;
     private final Suspicions suspicions;
     private final Redistribution redistribution;
-    private final ReachabilityTracker contacts;
+    private final ReachabilityTracker reachability;
     private final CheckpointRestores restorations;
     private final PhaseWork phaseWork;
-    private final RecoveryBatches portions;
+    private final RecoveryBatches batches;
     private final Pauses pauses;
-    private final RecoveryApproval consent;
+    private final RecoveryApproval approval;
     private final Recoveries recoveries;
     private final CoordinatorContext context;
-    private final boolean starts;
+    private final boolean startsNodes;
 
     private List<Partition> partitions = List.of();
 
@@ -57,19 +57,20 @@ final class CoordinatorTerm {
         this.term = term;
         this.suspicions = view.suspicions();
         this.context = context;
-        this.starts = settings.starts().isAny();
-        this.portions = new RecoveryBatches(settings.scope(), total);
+        this.startsNodes = settings.starts().isAny();
+        this.batches = new RecoveryBatches(settings.scope(), total);
         this.redistribution =
                 rules.ownersDecide()
                         ? Redistribution.NONE
                         : Redistribution.of(
-                                settings, topology, this::isHealthy, context, earlier, portions);
-        this.contacts = new ReachabilityTracker(settings, total, context);
+                                settings, topology, this::isHealthy, context, earlier, batches);
+        this.reachability = new ReachabilityTracker(settings, total, context);
         this.restorations = new CheckpointRestores(context);
         this.phaseWork =
-                new PhaseWork(settings, redistribution, contacts, restorations, hazards, portions);
+                new PhaseWork(
+                        settings, redistribution, reachability, restorations, hazards, batches);
         this.pauses = Pauses.of(settings, suspicions, context, earlier, this::pauseTimedOut);
-        this.consent = new RecoveryApproval(total, context, earlier);
+        this.approval = new RecoveryApproval(total, context, earlier);
         this.recoveries =
                 new Recoveries(
                         settings,
@@ -78,9 +79,9 @@ final class CoordinatorTerm {
                         redistribution,
                         pauses,
                         phaseWork,
-                        contacts,
-                        portions,
-                        consent,
+                        reachability,
+                        batches,
+                        approval,
                         context,
                         follow);
     }
@@ -88,7 +89,7 @@ final class CoordinatorTerm {
     /// Takes command of the shards.
     ///
     /// @param controller the coordinator of this term
-    void meet(List<Partition> all, Coordinator controller) {
+    void attachShards(List<Partition> all, Coordinator controller) {
         partitions = all;
         all.forEach(partition -> partition.obey(controller));
         redistribution
@@ -99,9 +100,11 @@ final class CoordinatorTerm {
                     redistribution.meet(all, movers);
                 });
         var supervisors =
-                all.stream().map(each -> new Supervisor(each.host(), controller, starts)).toList();
+                all.stream()
+                        .map(each -> new Supervisor(each.host(), controller, startsNodes))
+                        .toList();
         phaseWork.meet(supervisors);
-        contacts.meet(supervisors);
+        reachability.setSupervisors(supervisors);
     }
 
     /// Takes over the state of the previous term.
@@ -137,32 +140,33 @@ final class CoordinatorTerm {
     // Incoming messages.
 
     /// Handles a restarted shard that asks for its state.
-    void joined(PartitionId partition) {
-        welcome(partition);
+    void onShardJoined(PartitionId partition) {
+        sendShardState(partition);
         redistribution.joined(partition);
-        restorations.joined(partition);
-        contacts.heardFrom(partition);
+        restorations.onShardRestarted(partition);
+        reachability.markReachable(partition);
     }
 
     /// Routes a recovery message to the responsible component.
     void handle(Message message) {
         switch (message) {
             case Message.Quiesced(var partition, var pause) -> {
-                contacts.heardFrom(partition);
+                reachability.markReachable(partition);
                 recoveries.quiesced(partition, pause);
             }
-            case Message.RecoveryNoted(var voter, var number) -> consent.noted(voter, number);
-            case Message.Pong(var partition, var number) -> contacts.answered(partition, number);
+            case Message.RecoveryNoted(var voter, var number) -> approval.onAck(voter, number);
+            case Message.Pong(var partition, var number) ->
+                    reachability.answered(partition, number);
             case Message.Transferred batch -> {
-                contacts.heardFrom(batch.partition());
+                reachability.markReachable(batch.partition());
                 redistribution.transferred(batch);
             }
             case CheckpointMessage.Restored answer -> {
-                contacts.heardFrom(answer.partition());
-                restorations.answered(answer);
+                reachability.markReachable(answer.partition());
+                restorations.onResponse(answer);
             }
             case Message.StoredBuckets stored -> {
-                contacts.heardFrom(stored.partition());
+                reachability.markReachable(stored.partition());
                 redistribution.stored(stored);
             }
             default -> throw new IllegalArgumentException(context + " does not expect " + message);
@@ -180,15 +184,15 @@ final class CoordinatorTerm {
 
     /// Resends every shard's state after a restart of the coordinator, which has lost incoming
     /// messages and pending retransmissions. Shards that must pause acknowledge again.
-    void restarted() {
-        partitions.forEach(partition -> welcome(partition.id()));
+    void onCoordinatorRestarted() {
+        partitions.forEach(partition -> sendShardState(partition.id()));
         redistribution.restarted();
-        consent.restarted();
-        contacts.restarted();
+        approval.onCoordinatorRestarted();
+        reachability.onCoordinatorRestarted();
     }
 
     /// Tells a shard what it owns and whether operations are paused.
-    private void welcome(PartitionId partition) {
+    private void sendShardState(PartitionId partition) {
         redistribution.assign(partition);
         pauses.tell(partition);
     }
@@ -206,8 +210,8 @@ final class CoordinatorTerm {
     }
 
     /// Handles a shard that an operator has repaired.
-    void healed(PartitionId partition) {
-        portions.healed(partition);
+    void onShardRepaired(PartitionId partition) {
+        batches.onShardRepaired(partition);
         redistribution.assign(partition);
         recoveries.afterReturn();
     }

@@ -41,22 +41,22 @@ final class CountRedistribution implements Redistribution {
     private final RecoveryBatches portions;
     private final SequencedMap<PartitionId, Plan> plans = new LinkedHashMap<>();
     private final SequencedSet<Plan> balancing = new LinkedHashSet<>();
-    private final SequencedMap<Long, Share> open = new LinkedHashMap<>();
+    private final SequencedMap<Long, Share> pendingShares = new LinkedHashMap<>();
     private final CoordinatorContext context;
     private List<Mover> movers = List.of();
     private long version;
-    private long orders;
+    private long orderCount;
 
     /// The moves of one recovery phase.
     private static final class Plan {
         final PartitionId recovered;
         final RecoveryPhase phase;
         final SequencedSet<Share> shares = new LinkedHashSet<>();
-        final long since = Kronos.currentTime();
-        Optional<IntConsumer> balancing = Optional.empty();
+        final long startedAt = Kronos.currentTime();
+        Optional<IntConsumer> balancingCallback = Optional.empty();
         boolean hasBegun;
         boolean isComplete;
-        int unfinished;
+        int unfinishedShares;
         Optional<Runnable> whenComplete = Optional.empty();
 
         Plan(PartitionId recovered, RecoveryPhase phase) {
@@ -70,15 +70,15 @@ final class CountRedistribution implements Redistribution {
         final Plan plan;
         final Move move;
         PartitionId source;
-        final Set<Integer> batches = new HashSet<>(); // of the order; never iterated
-        long order;
-        int missing;
+        final Set<Integer> receivedBatches = new HashSet<>(); // of the order; never iterated
+        long orderNumber;
+        int missingEntities;
 
         Share(Plan plan, Move move, PartitionId source) {
             this.plan = plan;
             this.move = move;
             this.source = source;
-            this.missing = move.entities();
+            this.missingEntities = move.entities();
         }
     }
 
@@ -155,7 +155,7 @@ final class CountRedistribution implements Redistribution {
                     heirs.forget(recovered);
                 }
             }
-            make(moves);
+            applyMoves(moves);
         }
     }
 
@@ -164,7 +164,7 @@ final class CountRedistribution implements Redistribution {
         var plan = plans.remove(recovered);
         if (plan != null) {
             plan.shares.forEach(share -> {
-                open.remove(share.order);
+                pendingShares.remove(share.orderNumber);
                 placement.cancel(share.move);
             });
         }
@@ -185,7 +185,7 @@ final class CountRedistribution implements Redistribution {
     private List<Move> plan(PartitionId recovered, RecoveryPhase phase) {
         if (phase == RecoveryPhase.REDISTRIBUTING) {
             return placement.spread(
-                    recovered, survivors.without(recovered, spread), portions.next(recovered));
+                    recovered, survivors.without(recovered, spread), portions.batchSize(recovered));
         }
         return placement.fill(
                 recovered,
@@ -194,7 +194,7 @@ final class CountRedistribution implements Redistribution {
                         : survivors.without(recovered, spread));
     }
 
-    private void make(List<Move> moves) {
+    private void applyMoves(List<Move> moves) {
         if (context.isSuperseded()) {
             moves.forEach(placement::cancel);
             return;
@@ -217,7 +217,7 @@ final class CountRedistribution implements Redistribution {
                 new Message.Assign(
                         partition,
                         placement.owned(partition),
-                        portions.missing(partition),
+                        portions.missingEntities(partition),
                         version));
     }
 
@@ -229,12 +229,12 @@ final class CountRedistribution implements Redistribution {
             return;
         }
         if (costs.isEmpty()) {
-            make(moves);
+            applyMoves(moves);
             whenDone.accept(entitiesOf(moves));
             return;
         }
         var plan = new Plan(to, RecoveryPhase.REBALANCING);
-        plan.balancing = Optional.of(whenDone);
+        plan.balancingCallback = Optional.of(whenDone);
         plan.hasBegun = true;
         balancing.add(plan);
         moves.forEach(move -> add(plan, move));
@@ -253,9 +253,9 @@ final class CountRedistribution implements Redistribution {
     private void add(Plan plan, Move move) {
         var share = new Share(plan, move, move.from());
         plan.shares.add(share);
-        plan.unfinished++;
+        plan.unfinishedShares++;
         if (plan.phase == RecoveryPhase.REBALANCING) {
-            order(share);
+            requestTransfer(share);
         } else {
             orderFromReplica(share);
         }
@@ -267,56 +267,56 @@ final class CountRedistribution implements Redistribution {
                 .next(share.move.from(), share.move.from())
                 .ifPresent(replica -> {
                     share.source = replica;
-                    order(share);
+                    requestTransfer(share);
                 });
     }
 
     /// Orders the transfer of the missing entities. Batches of earlier orders no longer count.
-    private void order(Share share) {
-        open.remove(share.order);
-        share.order = ++orders;
-        share.batches.clear();
-        open.put(share.order, share);
+    private void requestTransfer(Share share) {
+        pendingShares.remove(share.orderNumber);
+        share.orderNumber = ++orderCount;
+        share.receivedBatches.clear();
+        pendingShares.put(share.orderNumber, share);
         context.send(
                 movers.get(share.source.rank()),
                 new Message.TransferOrder(
                         share.source,
                         share.move.to(),
-                        share.missing,
-                        share.order,
+                        share.missingEntities,
+                        share.orderNumber,
                         OptionalInt.empty()));
     }
 
     @Override
     public void transferred(Message.Transferred batch) {
-        var share = open.get(batch.order());
-        if (share != null && share.batches.add(batch.batch())) {
-            share.missing -= batch.entities();
-            if (share.missing == 0) {
-                open.remove(share.order);
-                share.plan.unfinished--;
+        var share = pendingShares.get(batch.order());
+        if (share != null && share.receivedBatches.add(batch.batch())) {
+            share.missingEntities -= batch.entities();
+            if (share.missingEntities == 0) {
+                pendingShares.remove(share.orderNumber);
+                share.plan.unfinishedShares--;
                 completeIfNothingIsMissing(share.plan);
             }
         }
     }
 
     private void completeIfNothingIsMissing(Plan plan) {
-        if (plan.unfinished > 0 || !plan.hasBegun || plan.isComplete) {
+        if (plan.unfinishedShares > 0 || !plan.hasBegun || plan.isComplete) {
             return;
         }
         plan.isComplete = true;
-        if (plan.balancing.isPresent()) {
+        if (plan.balancingCallback.isPresent()) {
             balancing.remove(plan);
             var moves = moves(plan);
-            make(moves);
-            plan.balancing.get().accept(entitiesOf(moves));
+            applyMoves(moves);
+            plan.balancingCallback.get().accept(entitiesOf(moves));
         } else {
             Kronos.observe(
                     new TransferCompleted(
                             plan.recovered,
                             plan.phase,
                             entitiesOf(moves(plan)),
-                            Duration.ofNanos(Kronos.currentTime() - plan.since)));
+                            Duration.ofNanos(Kronos.currentTime() - plan.startedAt)));
             plan.whenComplete.ifPresent(
                     call -> Kronos.after(0, Turn.DELIVERY.of(plan.recovered), call));
         }
@@ -324,7 +324,7 @@ final class CountRedistribution implements Redistribution {
 
     @Override
     public void joined(PartitionId partition) {
-        for (var plan : everyPlan()) {
+        for (var plan : allPlans()) {
             if (!plan.hasBegun) {
                 if (plan.recovered.equals(partition)) {
                     begin(plan);
@@ -333,37 +333,39 @@ final class CountRedistribution implements Redistribution {
             }
             for (var share : plan.shares) {
                 if (share.move.to().equals(partition)) {
-                    plan.unfinished += share.missing == 0 ? 1 : 0;
-                    share.missing = share.move.entities();
+                    plan.unfinishedShares += share.missingEntities == 0 ? 1 : 0;
+                    share.missingEntities = share.move.entities();
                     plan.isComplete = false;
-                    order(share);
-                } else if (share.source.equals(partition) && share.missing > 0) {
-                    order(share);
+                    requestTransfer(share);
+                } else if (share.source.equals(partition) && share.missingEntities > 0) {
+                    requestTransfer(share);
                 }
             }
         }
     }
 
-    private List<Plan> everyPlan() {
+    private List<Plan> allPlans() {
         return Stream.concat(plans.values().stream(), balancing.stream()).toList();
     }
 
     @Override
     public void restarted() {
-        for (var plan : everyPlan()) {
+        for (var plan : allPlans()) {
             if (!plan.hasBegun) {
                 begin(plan);
                 continue;
             }
-            plan.shares.stream().filter(share -> share.missing > 0).forEach(this::order);
+            plan.shares.stream()
+                    .filter(share -> share.missingEntities > 0)
+                    .forEach(this::requestTransfer);
         }
     }
 
     @Override
     public void failed(PartitionId partition) {
-        portions.failed(partition, placement.owned(partition));
-        for (var plan : everyPlan()) {
-            if (plan.balancing.isPresent() || !plan.recovered.equals(partition)) {
+        portions.onShardFailed(partition, placement.owned(partition));
+        for (var plan : allPlans()) {
+            if (plan.balancingCallback.isPresent() || !plan.recovered.equals(partition)) {
                 withdraw(plan, partition);
             }
         }
@@ -373,14 +375,14 @@ final class CountRedistribution implements Redistribution {
         for (var share : List.copyOf(plan.shares)) {
             boolean takes = share.move.to().equals(partition);
             if (takes || share.move.from().equals(partition)) {
-                open.remove(share.order);
+                pendingShares.remove(share.orderNumber);
                 plan.shares.remove(share);
-                plan.unfinished -= share.missing > 0 ? 1 : 0;
+                plan.unfinishedShares -= share.missingEntities > 0 ? 1 : 0;
                 placement.cancel(share.move);
-                if (takes && plan.balancing.isEmpty()) {
+                if (takes && plan.balancingCallback.isEmpty()) {
                     reroute(plan, share.move);
                 }
-            } else if (share.source.equals(partition) && share.missing > 0) {
+            } else if (share.source.equals(partition) && share.missingEntities > 0) {
                 orderFromReplica(share);
             }
         }

@@ -17,30 +17,30 @@ final class FailoverTracker {
     private final Optional<Failover> rules;
     private final Map<PartitionId, Long> promoted = new HashMap<>(); // never iterated
     private final Set<PartitionId> fenced = new HashSet<>(); // never iterated
-    private final Set<PartitionId> forgotten = new HashSet<>(); // never iterated
+    private final Set<PartitionId> replacedWithoutFencing = new HashSet<>(); // never iterated
 
     FailoverTracker(RecoverySettings settings) {
         this.rules = settings.strategy().failover();
     }
 
     /// Whether takeovers are permanent, which is the case under the failover strategy.
-    boolean areFinal() {
+    boolean isTakeoverPermanent() {
         return rules.isPresent();
     }
 
     /// Whether a recovery completes without waiting for the failed shard to return.
-    boolean areCompleteWithout() {
+    boolean completesWithoutFailedShard() {
         return rules.filter(failover -> !failover.awaitsReturn()).isPresent();
     }
 
     /// Fences a failed shard, if epoch fencing is configured.
-    void failed(PartitionId partition) {
-        if (fencing(Fencing.EPOCH)) {
+    void onShardFailed(PartitionId partition) {
+        if (usesFencing(Fencing.EPOCH)) {
             fenced.add(partition);
         }
     }
 
-    private boolean fencing(Fencing kind) {
+    private boolean usesFencing(Fencing kind) {
         return rules.map(Failover::fencing).filter(kind::equals).isPresent();
     }
 
@@ -49,8 +49,8 @@ final class FailoverTracker {
         if (rules.isPresent()) {
             promoted.put(heir, Kronos.currentTime());
         }
-        if (fencing(Fencing.NONE)) {
-            forgotten.add(from);
+        if (usesFencing(Fencing.NONE)) {
+            replacedWithoutFencing.add(from);
         }
     }
 
@@ -60,22 +60,22 @@ final class FailoverTracker {
     }
 
     /// Whether a shard was replaced without fencing, and is sent no more assignments.
-    boolean isForgotten(PartitionId partition) {
-        return forgotten.contains(partition);
+    boolean isReplacedWithoutFencing(PartitionId partition) {
+        return replacedWithoutFencing.contains(partition);
     }
 
     /// Lifts the fence of a shard that is healthy again.
     ///
     /// @return whether it was fenced
-    boolean returned(PartitionId partition) {
+    boolean liftFence(PartitionId partition) {
         return fenced.remove(partition);
     }
 
     /// Readmits a shard whose node has restarted.
     ///
     /// @return whether it had been replaced without fencing
-    boolean joined(PartitionId partition) {
-        return forgotten.remove(partition);
+    boolean readmit(PartitionId partition) {
+        return replacedWithoutFencing.remove(partition);
     }
 
     /// The nanoseconds until another shard may take over from this one.

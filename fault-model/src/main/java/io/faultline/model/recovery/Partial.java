@@ -19,12 +19,12 @@ public record Partial(@Setting("the fraction of entities that is recovered") Pro
     }
 
     @Override
-    public int next(int owned, int missing) {
+    public int batchSize(int owned, int missing) {
         return Math.min(missing, (int) Math.ceil(owned * share.value() - 1e-9));
     }
 
     @Override
-    public boolean goesOn() {
+    public boolean continuesAutomatically() {
         return false;
     }
 }

@@ -13,20 +13,20 @@ import java.util.Set;
 final class PerShardPauses implements Pauses {
 
     private final CoordinatorContext context;
-    private final long[] numbers;
-    private final Set<PartitionId> inside = new HashSet<>(); // never iterated
+    private final long[] pauseNumbers;
+    private final Set<PartitionId> pausedShards = new HashSet<>(); // never iterated
 
     /// @param earlier an upper bound on the pause numbers of earlier terms
     PerShardPauses(int partitions, CoordinatorContext context, long earlier) {
         this.context = context;
-        this.numbers = new long[partitions];
-        Arrays.fill(numbers, earlier);
+        this.pauseNumbers = new long[partitions];
+        Arrays.fill(pauseNumbers, earlier);
     }
 
     @Override
     public boolean enter(PartitionId recovered) {
-        if (inside.add(recovered)) {
-            numbers[recovered.rank()]++;
+        if (pausedShards.add(recovered)) {
+            pauseNumbers[recovered.rank()]++;
         }
         tell(recovered);
         return true;
@@ -34,23 +34,23 @@ final class PerShardPauses implements Pauses {
 
     @Override
     public void tell(PartitionId partition) {
-        long pause = numbers[partition.rank()];
+        long pause = pauseNumbers[partition.rank()];
         context.send(
                 partition,
-                inside.contains(partition)
+                pausedShards.contains(partition)
                         ? new Message.Pause(partition, pause)
                         : new Message.Resume(partition, pause));
     }
 
     @Override
     public void leave(PartitionId recovered) {
-        if (inside.remove(recovered)) {
+        if (pausedShards.remove(recovered)) {
             tell(recovered);
         }
     }
 
     @Override
     public boolean isOver() {
-        return inside.isEmpty();
+        return pausedShards.isEmpty();
     }
 }

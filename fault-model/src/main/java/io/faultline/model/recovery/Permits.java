@@ -114,7 +114,7 @@ final class Permits {
         long now = Kronos.currentTime();
         var brake =
                 lock.hasPermit()
-                        ? brakes.orElseThrow().on(partition, now)
+                        ? brakes.orElseThrow().blockingLimit(partition, now)
                         : Optional.of(Brake.CLUSTER);
         if (brake.isPresent()) {
             if (heldBack.put(partition, brake.get()) != brake.get()) {
@@ -124,7 +124,7 @@ final class Permits {
         }
         heldBack.remove(partition);
         serve(lock.call(partition));
-        brakes.orElseThrow().begun(partition, now);
+        brakes.orElseThrow().onRecoveryStarted(partition, now);
         granted.accept(partition);
     }
 
@@ -184,7 +184,7 @@ final class Permits {
     /// @return the one that gets it, if any waits
     Optional<PartitionId> release(PartitionId partition) {
         var next = lock.release(partition);
-        brakes.ifPresent(held -> held.over(partition));
+        brakes.ifPresent(held -> held.onRecoveryEnded(partition));
         released = true;
         Kronos.observe(new LockReleased(partition));
         return next.map(this::serve);

@@ -73,7 +73,7 @@ final class PhaseWork {
     void restore(PartitionId partition, RecoveryPhase phase) {
         if (phase == RecoveryPhase.REBALANCING) {
             toBeStarted.set(partition.rank());
-            restorations.await(partition);
+            restorations.requireRestore(partition);
             startOnceReached(partition);
         }
     }
@@ -85,11 +85,11 @@ final class PhaseWork {
 
     /// An attempt is over, whether or not it has come to its end.
     void over(PartitionId partition) {
-        restorations.over(partition);
+        restorations.endAttempt(partition);
     }
 
     private void startOnceReached(PartitionId partition) {
-        if (toBeStarted.get(partition.rank()) && contacts.isInTouch(partition)) {
+        if (toBeStarted.get(partition.rank()) && contacts.isReachable(partition)) {
             toBeStarted.clear(partition.rank());
             restart(partition);
             restorations.begin(partition);
@@ -116,7 +116,7 @@ final class PhaseWork {
             return 0;
         }
         return phase == RecoveryPhase.REDISTRIBUTING || phase == RecoveryPhase.REBALANCING
-                ? portions.share(partition)
+                ? portions.batchFraction(partition)
                 : 1;
     }
 
@@ -124,7 +124,7 @@ final class PhaseWork {
     ///
     /// @return whether the others follow
     boolean restored(PartitionId partition) {
-        boolean goesOn = portions.restored(partition);
+        boolean goesOn = portions.markBatchRestored(partition);
         if (goesOn) {
             restart(partition);
         }
@@ -140,7 +140,7 @@ final class PhaseWork {
     boolean lacksNode(PartitionId partition, RecoveryPhase phase) {
         boolean lacks = needsNode(phase) && host(partition).isWiped();
         if (lacks) {
-            contacts.expectNothing(partition);
+            contacts.stopExpectingResponses(partition);
         }
         return lacks;
     }
@@ -152,10 +152,10 @@ final class PhaseWork {
             return true;
         }
         if (!supervisors.get(partition.rank()).isThere()) {
-            contacts.lost(partition);
+            contacts.markUnreachable(partition);
         }
         startOnceReached(partition);
-        boolean inTouch = contacts.isInTouch(partition);
+        boolean inTouch = contacts.isReachable(partition);
         if (!inTouch) {
             contacts.onceHeard(partition, call);
         }
@@ -169,7 +169,7 @@ final class PhaseWork {
     /// Whether the partition of a complete recovery is back, and does not only have others in its
     /// place.
     boolean isBack(PartitionId partition) {
-        return !standbysSuffice || contacts.isInTouch(partition);
+        return !standbysSuffice || contacts.isReachable(partition);
     }
 
     /// A recovery is complete, and its partition is back. The controller declares it healthy in its

@@ -19,26 +19,26 @@ final class ReachabilityTracker {
 
     private final RecoverySettings settings;
     private final CoordinatorContext context;
-    private final int[] asked;
+    private final int[] lastPingNumbers;
     private final int[] answered;
-    private final long[] since;
+    private final long[] pingSentAt;
     private final long[] roundTrips;
     private final BitSet reached = new BitSet();
-    private final Map<PartitionId, Runnable> waiting = new HashMap<>(); // never iterated
+    private final Map<PartitionId, Runnable> responseCallbacks = new HashMap<>(); // never iterated
 
     private List<Supervisor> supervisors = List.of();
 
     ReachabilityTracker(RecoverySettings settings, int partitions, CoordinatorContext context) {
         this.settings = settings;
         this.context = context;
-        this.asked = new int[partitions];
+        this.lastPingNumbers = new int[partitions];
         this.answered = new int[partitions];
-        this.since = new long[partitions];
+        this.pingSentAt = new long[partitions];
         this.roundTrips = new long[partitions];
     }
 
     /// Sets the supervisors that respond for the shards' nodes, in rank order.
-    void meet(List<Supervisor> supervisors) {
+    void setSupervisors(List<Supervisor> supervisors) {
         this.supervisors = supervisors;
     }
 
@@ -46,48 +46,50 @@ final class ReachabilityTracker {
     void begin(PartitionId partition) {
         reached.clear(partition.rank());
         roundTrips[partition.rank()] = 0;
-        put(partition);
+        sendPing(partition);
     }
 
     /// Pings a node again, unless the last ping is recent or still outstanding.
-    void renew(PartitionId partition) {
-        if (!isOpen(partition) && age(partition) >= patience(partition)) {
-            put(partition);
+    void pingIfStale(PartitionId partition) {
+        if (!isPingPending(partition)
+                && nanosSincePing(partition) >= overdueAfterNanos(partition)) {
+            sendPing(partition);
         }
     }
 
-    private void put(PartitionId partition) {
-        since[partition.rank()] = Kronos.currentTime();
+    private void sendPing(PartitionId partition) {
+        pingSentAt[partition.rank()] = Kronos.currentTime();
         context.send(
                 supervisors.get(partition.rank()).place(),
-                new Message.Ping(partition, ++asked[partition.rank()]));
+                new Message.Ping(partition, ++lastPingNumbers[partition.rank()]));
     }
 
     /// The nanoseconds after which a response is overdue.
-    long patience(PartitionId partition) {
+    long overdueAfterNanos(PartitionId partition) {
         return context.host().network().retransmit() + roundTrips[partition.rank()];
     }
 
     /// The nanoseconds left until the response timeout expires.
     long timeLeft(PartitionId partition) {
-        return Math.max(0, settings.answerTimeout().toNanos() - age(partition));
+        return Math.max(0, settings.answerTimeout().toNanos() - nanosSincePing(partition));
     }
 
-    private long age(PartitionId partition) {
-        return Kronos.currentTime() - since[partition.rank()];
+    private long nanosSincePing(PartitionId partition) {
+        return Kronos.currentTime() - pingSentAt[partition.rank()];
     }
 
-    private boolean isOpen(PartitionId partition) {
-        return answered[partition.rank()] < asked[partition.rank()];
+    private boolean isPingPending(PartitionId partition) {
+        return answered[partition.rank()] < lastPingNumbers[partition.rank()];
     }
 
     /// Whether a node's response is overdue.
     boolean isOverdue(PartitionId partition) {
-        return isOpen(partition) && age(partition) >= patience(partition);
+        return isPingPending(partition)
+                && nanosSincePing(partition) >= overdueAfterNanos(partition);
     }
 
     /// Whether the node has responded in this attempt, and no response is overdue.
-    boolean isInTouch(PartitionId partition) {
+    boolean isReachable(PartitionId partition) {
         return reached.get(partition.rank()) && !isOverdue(partition);
     }
 
@@ -95,54 +97,54 @@ final class ReachabilityTracker {
     ///
     /// @param call code that calls exactly one event method
     void onceHeard(PartitionId partition, Runnable call) {
-        waiting.put(partition, call);
+        responseCallbacks.put(partition, call);
     }
 
     /// Removes the call that waits for a node's response.
     void stopWaiting(PartitionId partition) {
-        waiting.remove(partition);
+        responseCallbacks.remove(partition);
     }
 
     /// Marks a shard's node as unreachable, and pings it again.
-    void lost(PartitionId partition) {
+    void markUnreachable(PartitionId partition) {
         reached.clear(partition.rank());
-        if (!isOpen(partition)) {
-            put(partition);
+        if (!isPingPending(partition)) {
+            sendPing(partition);
         }
     }
 
     /// Stops expecting responses from a node that is permanently gone.
-    void expectNothing(PartitionId partition) {
-        answered[partition.rank()] = asked[partition.rank()];
+    void stopExpectingResponses(PartitionId partition) {
+        answered[partition.rank()] = lastPingNumbers[partition.rank()];
     }
 
     /// Handles the response to a ping, ignoring duplicates.
     void answered(PartitionId partition, int number) {
         if (number > answered[partition.rank()]) {
-            heardFrom(partition);
+            markReachable(partition);
         }
     }
 
     /// Marks a shard's node as reachable. Any message from it counts as a response.
-    void heardFrom(PartitionId partition) {
+    void markReachable(PartitionId partition) {
         int rank = partition.rank();
-        if (isOpen(partition)) {
-            roundTrips[rank] = age(partition);
+        if (isPingPending(partition)) {
+            roundTrips[rank] = nanosSincePing(partition);
         }
-        answered[rank] = asked[rank];
+        answered[rank] = lastPingNumbers[rank];
         reached.set(rank);
-        var call = waiting.remove(partition);
+        var call = responseCallbacks.remove(partition);
         if (call != null) {
             Kronos.after(0, Turn.DELIVERY.of(partition), call);
         }
     }
 
     /// Resends outstanding pings after a restart of the coordinator, which may have lost responses.
-    void restarted() {
-        for (int rank = 0; rank < asked.length; rank++) {
+    void onCoordinatorRestarted() {
+        for (int rank = 0; rank < lastPingNumbers.length; rank++) {
             var partition = new PartitionId(rank);
-            if (isOpen(partition)) {
-                put(partition);
+            if (isPingPending(partition)) {
+                sendPing(partition);
             }
         }
     }

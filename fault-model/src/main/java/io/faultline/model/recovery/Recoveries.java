@@ -122,7 +122,7 @@ final class Recoveries {
     void failed(PartitionId partition) {
         attempts.startAnew(partition);
         redistribution.failed(partition);
-        brakes.ifPresent(held -> held.failed(partition));
+        brakes.ifPresent(held -> held.onShardFailed(partition));
         pauses.notWaitedFor(partition).forEach(this::goAhead);
         judge(partition);
     }
@@ -174,7 +174,7 @@ final class Recoveries {
         if (settings.agreement() != Agreement.EACH_STEP) {
             step.run();
         } else if (asked.add(partition)) {
-            consent.seek(
+            consent.requestApproval(
                     partition,
                     () -> {
                         asked.remove(partition);
@@ -191,7 +191,7 @@ final class Recoveries {
 
     private boolean isToBeRecovered(PartitionId partition) {
         return suspicions.status(partition) == PartitionStatus.FAILED
-                || portions.missing(partition) > 0;
+                || portions.missingEntities(partition) > 0;
     }
 
     private void decide(PartitionId partition) {
@@ -262,7 +262,7 @@ final class Recoveries {
     private void granted(PartitionId partition) {
         attempts.next(partition);
         if (settings.agreement() == Agreement.MAJORITY) {
-            consent.seek(partition, () -> agreed(partition));
+            consent.requestApproval(partition, () -> agreed(partition));
         } else {
             admitted(partition);
         }
@@ -318,7 +318,7 @@ final class Recoveries {
     }
 
     private void begin(PartitionId partition) {
-        if (settings.scope().goesOn() && attempts.goOn(partition)) {
+        if (settings.scope().continuesAutomatically() && attempts.goOn(partition)) {
             return;
         }
         begunIn[partition.rank()] = pauses.number();
@@ -409,7 +409,7 @@ final class Recoveries {
         pauses.leave(partition);
         if (settings.agreement() == Agreement.EACH_STEP) {
             returning.add(partition);
-            consent.seek(partition, () -> noted(partition));
+            consent.requestApproval(partition, () -> noted(partition));
         } else {
             permits.release(partition).ifPresent(this::granted);
         }
@@ -521,7 +521,7 @@ final class Recoveries {
             backlog.deescalate(partition);
             judge(partition);
         } else if (suspicions.status(partition) == PartitionStatus.HEALTHY
-                && portions.wantAll(partition)) {
+                && portions.requestFullRecovery(partition)) {
             attempts.startAnew(partition);
             request(partition);
         }

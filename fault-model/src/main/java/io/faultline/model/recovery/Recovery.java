@@ -124,8 +124,8 @@ public class Recovery implements Hosted {
             nanos = Math.round(nanos * work.share(partition, phase));
         }
         Kronos.after(nanos, Turn.DELIVERY.of(partition), () -> this.phaseDone(phase));
-        contacts.renew(partition);
-        long unasked = nanos - contacts.patience(partition);
+        contacts.pingIfStale(partition);
+        long unasked = nanos - contacts.overdueAfterNanos(partition);
         if (unasked > 0) {
             Kronos.after(unasked, Turn.DELIVERY.of(partition), () -> this.stayInTouch());
         }
@@ -134,7 +134,7 @@ public class Recovery implements Hosted {
     /// The phase will soon be over, and it may be long ago that the node was asked.
     public void stayInTouch() {
         if (!over && host().isUp()) {
-            contacts.renew(partition);
+            contacts.pingIfStale(partition);
         }
     }
 

@@ -15,26 +15,27 @@ final class RecoveryApproval {
 
     private final int partitions;
     private final CoordinatorContext context;
-    private final SortedMap<Long, Question> open = new TreeMap<>();
-    private long last;
+    private final SortedMap<Long, Question> pendingRequests = new TreeMap<>();
+    private long lastRequestNumber;
 
-    /// @param about the shard to recover
-    private record Question(PartitionId about, Set<PartitionId> notedBy, Runnable then) {}
+    /// @param shard the shard to recover
+    private record Question(
+            PartitionId shard, Set<PartitionId> acknowledgedBy, Runnable onApproved) {}
 
     /// @param earlier an upper bound on the request numbers of earlier terms
     RecoveryApproval(int partitions, CoordinatorContext context, long earlier) {
         this.partitions = partitions;
         this.context = context;
-        this.last = earlier;
+        this.lastRequestNumber = earlier;
     }
 
     /// Asks all shards, and runs the action once a majority has acknowledged.
-    void seek(PartitionId about, Runnable then) {
-        open.put(++last, new Question(about, new HashSet<>(), then));
-        ask(last);
+    void requestApproval(PartitionId about, Runnable then) {
+        pendingRequests.put(++lastRequestNumber, new Question(about, new HashSet<>(), then));
+        sendRequest(lastRequestNumber);
     }
 
-    private void ask(long number) {
+    private void sendRequest(long number) {
         for (int rank = 0; rank < partitions; rank++) {
             var voter = new PartitionId(rank);
             context.send(voter, new Message.NoteRecovery(voter, number));
@@ -42,18 +43,19 @@ final class RecoveryApproval {
     }
 
     /// Counts a shard's acknowledgement.
-    void noted(PartitionId voter, long number) {
-        var question = open.get(number);
+    void onAck(PartitionId voter, long number) {
+        var question = pendingRequests.get(number);
         if (question != null
-                && question.notedBy.add(voter)
-                && question.notedBy.size() > partitions / 2) {
-            open.remove(number);
-            context.call(new Callback("begin the recovery of", question.about, question.then));
+                && question.acknowledgedBy.add(voter)
+                && question.acknowledgedBy.size() > partitions / 2) {
+            pendingRequests.remove(number);
+            context.call(
+                    new Callback("begin the recovery of", question.shard, question.onApproved));
         }
     }
 
     /// Resends all open requests after a restart of the coordinator, which may have lost responses.
-    void restarted() {
-        open.keySet().forEach(this::ask);
+    void onCoordinatorRestarted() {
+        pendingRequests.keySet().forEach(this::sendRequest);
     }
 }

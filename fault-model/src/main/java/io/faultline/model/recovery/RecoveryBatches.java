@@ -12,92 +12,95 @@ import java.util.BitSet;
 final class RecoveryBatches {
 
     private final Scope scope;
-    private final int[] owned;
-    private final int[] missing;
-    private final int[] next;
-    private final BitSet all = new BitSet();
+    private final int[] ownedEntities;
+    private final int[] missingEntities;
+    private final int[] batchSize;
+    private final BitSet fullRecoveryRequested = new BitSet();
 
     RecoveryBatches(Scope scope, int partitions) {
         this.scope = scope;
-        int size = isTrivial() ? 0 : partitions;
-        this.owned = new int[size];
-        this.missing = new int[size];
-        this.next = new int[size];
+        int size = isSingleBatch() ? 0 : partitions;
+        this.ownedEntities = new int[size];
+        this.missingEntities = new int[size];
+        this.batchSize = new int[size];
     }
 
     /// Whether all of a shard's entities are recovered at once.
-    private boolean isTrivial() {
+    private boolean isSingleBatch() {
         return scope instanceof Whole;
     }
 
     /// Marks all entities of a failed shard as unavailable.
-    void failed(PartitionId partition, int entities) {
-        if (!isTrivial()) {
-            owned[partition.rank()] = entities;
-            missing[partition.rank()] = entities;
-            all.clear(partition.rank());
+    void onShardFailed(PartitionId partition, int entities) {
+        if (!isSingleBatch()) {
+            ownedEntities[partition.rank()] = entities;
+            missingEntities[partition.rank()] = entities;
+            fullRecoveryRequested.clear(partition.rank());
         }
     }
 
     /// Takes over the state of the previous term.
     void inherit(RecoveryBatches before) {
-        System.arraycopy(before.owned, 0, owned, 0, owned.length);
-        System.arraycopy(before.missing, 0, missing, 0, missing.length);
+        System.arraycopy(before.ownedEntities, 0, ownedEntities, 0, ownedEntities.length);
+        System.arraycopy(before.missingEntities, 0, missingEntities, 0, missingEntities.length);
     }
 
     /// Marks all entities of a shard as available, after an operator's repair.
-    void healed(PartitionId partition) {
-        if (!isTrivial()) {
-            missing[partition.rank()] = 0;
+    void onShardRepaired(PartitionId partition) {
+        if (!isSingleBatch()) {
+            missingEntities[partition.rank()] = 0;
         }
     }
 
     /// Makes the next batch cover all missing entities, at an operator's request.
     ///
     /// @return whether any are missing
-    boolean wantAll(PartitionId partition) {
-        boolean lacks = missing(partition) > 0;
+    boolean requestFullRecovery(PartitionId partition) {
+        boolean lacks = missingEntities(partition) > 0;
         if (lacks) {
-            all.set(partition.rank());
+            fullRecoveryRequested.set(partition.rank());
         }
         return lacks;
     }
 
     /// The number of a shard's entities that are unavailable.
-    int missing(PartitionId partition) {
-        return isTrivial() ? 0 : missing[partition.rank()];
+    int missingEntities(PartitionId partition) {
+        return isSingleBatch() ? 0 : missingEntities[partition.rank()];
     }
 
     /// Determines the size of the next batch.
     void begin(PartitionId partition) {
-        if (!isTrivial()) {
+        if (!isSingleBatch()) {
             int rank = partition.rank();
-            next[rank] = all.get(rank) ? missing[rank] : scope.next(owned[rank], missing[rank]);
+            batchSize[rank] =
+                    fullRecoveryRequested.get(rank)
+                            ? missingEntities[rank]
+                            : scope.batchSize(ownedEntities[rank], missingEntities[rank]);
         }
     }
 
     /// The maximum number of entities in the current batch.
-    int next(PartitionId partition) {
-        return isTrivial() ? Integer.MAX_VALUE : next[partition.rank()];
+    int batchSize(PartitionId partition) {
+        return isSingleBatch() ? Integer.MAX_VALUE : batchSize[partition.rank()];
     }
 
     /// The current batch as a fraction of the shard, which scales the recovery time.
-    double share(PartitionId partition) {
-        return isTrivial() || owned[partition.rank()] == 0
+    double batchFraction(PartitionId partition) {
+        return isSingleBatch() || ownedEntities[partition.rank()] == 0
                 ? 1
-                : (double) next[partition.rank()] / owned[partition.rank()];
+                : (double) batchSize[partition.rank()] / ownedEntities[partition.rank()];
     }
 
     /// Records that the current batch is restored.
     ///
     /// @return whether another batch follows automatically
-    boolean restored(PartitionId partition) {
-        if (isTrivial()) {
+    boolean markBatchRestored(PartitionId partition) {
+        if (isSingleBatch()) {
             return false;
         }
         int rank = partition.rank();
-        missing[rank] -= next[rank];
-        Kronos.observe(new EntitiesRestored(partition, next[rank], missing[rank]));
-        return scope.goesOn() && missing[rank] > 0;
+        missingEntities[rank] -= batchSize[rank];
+        Kronos.observe(new EntitiesRestored(partition, batchSize[rank], missingEntities[rank]));
+        return scope.continuesAutomatically() && missingEntities[rank] > 0;
     }
 }

@@ -144,7 +144,7 @@ public record RecoverySettings(
 
     /// How long recoveries may be held back until the last of so many begins.
     public Duration longestHold(int recoveries) {
-        return brakes.map(it -> it.longest(recoveries)).orElse(Duration.ZERO);
+        return brakes.map(it -> it.timeToAdmit(recoveries)).orElse(Duration.ZERO);
     }
 
     /// Whether [#scope] means anything.

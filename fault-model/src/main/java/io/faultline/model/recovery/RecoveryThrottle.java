@@ -29,29 +29,33 @@ final class RecoveryThrottle {
     private final Suspicions suspicions;
     private final Topology topology;
     private final Survivors survivors;
-    private final OptionalInt heirs;
+    private final OptionalInt takeoverShardCount;
     private final BitSet heard = new BitSet();
-    private final int[] recoveries;
-    private final Map<PartitionId, List<Integer>> nodes = new HashMap<>(); // never iterated
-    private final Map<String, List<PartitionId>> neighbours = new HashMap<>(); // never iterated
-    private final List<Location> places = new ArrayList<>();
-    private long next = Long.MIN_VALUE;
+    private final int[] recoveriesPerNode;
+    private final Map<PartitionId, List<Integer>> involvedNodes = new HashMap<>(); // never iterated
+    private final Map<String, List<PartitionId>> shardsByDomain = new HashMap<>(); // never iterated
+    private final List<Location> locations = new ArrayList<>();
+    private long theoreticalStartTime = Long.MIN_VALUE;
 
-    /// @param heirs how many shards take over a failed shard's entities; all healthy ones if empty
+    /// @param takeoverShardCount how many shards take over a failed shard's entities; all healthy
+    ///   ones if empty
     RecoveryThrottle(
-            BrakeSettings settings, Suspicions suspicions, Topology topology, OptionalInt heirs) {
+            BrakeSettings settings,
+            Suspicions suspicions,
+            Topology topology,
+            OptionalInt takeoverShardCount) {
         this.settings = settings;
         this.suspicions = suspicions;
         this.topology = topology;
         this.survivors = new Survivors(suspicions.total(), this::isHealthy);
-        this.heirs = heirs;
-        this.recoveries = new int[topology.nodeIds().size()];
+        this.takeoverShardCount = takeoverShardCount;
+        this.recoveriesPerNode = new int[topology.nodeIds().size()];
         settings.notWhole()
                 .ifPresent(domain ->
                         topology.places()
                                 .forEach((partition, place) -> {
-                                    places.add(place);
-                                    neighbours
+                                    locations.add(place);
+                                    shardsByDomain
                                             .computeIfAbsent(
                                                     place.in(domain), _ -> new ArrayList<>())
                                             .add(partition);
@@ -59,7 +63,7 @@ final class RecoveryThrottle {
     }
 
     /// Records that a shard has failed.
-    void failed(PartitionId partition) {
+    void onShardFailed(PartitionId partition) {
         heard.clear(partition.rank());
     }
 
@@ -73,19 +77,19 @@ final class RecoveryThrottle {
     }
 
     /// Returns the limit that blocks a shard's recovery now, if any.
-    Optional<Brake> on(PartitionId partition, long now) {
-        if (isBelowFloor() || isWholeDomainOut(partition)) {
+    Optional<Brake> blockingLimit(PartitionId partition, long now) {
+        if (hasTooFewLiveShards() || isWholeDomainOut(partition)) {
             return Optional.of(Brake.FLOOR);
         }
         if (settings.perNode().isPresent()
                 && nodesOf(partition).stream()
-                        .anyMatch(node -> recoveries[node] >= settings.perNode().get())) {
+                        .anyMatch(node -> recoveriesPerNode[node] >= settings.perNode().get())) {
             return Optional.of(Brake.NODE);
         }
         return timeToNext(now) > 0 ? Optional.of(Brake.RATE) : Optional.empty();
     }
 
-    private boolean isBelowFloor() {
+    private boolean hasTooFewLiveShards() {
         int total = suspicions.total();
         double least = settings.alive().value() * total;
         return least > 0 && IntStream.range(0, total).filter(this::isAlive).count() < least;
@@ -93,7 +97,7 @@ final class RecoveryThrottle {
 
     private boolean isWholeDomainOut(PartitionId partition) {
         return settings.notWhole()
-                .map(domain -> neighbours.get(places.get(partition.rank()).in(domain)))
+                .map(domain -> shardsByDomain.get(locations.get(partition.rank()).in(domain)))
                 .filter(those -> those.stream().map(PartitionId::rank).noneMatch(this::isAlive))
                 .isPresent();
     }
@@ -107,7 +111,9 @@ final class RecoveryThrottle {
     }
 
     private List<Integer> nodesOf(PartitionId partition) {
-        return Stream.concat(Stream.of(partition), survivors.without(partition, heirs).stream())
+        return Stream.concat(
+                        Stream.of(partition),
+                        survivors.without(partition, takeoverShardCount).stream())
                 .map(topology::nodeIndexOf)
                 .distinct()
                 .toList();
@@ -115,9 +121,9 @@ final class RecoveryThrottle {
 
     /// The nanoseconds until the rate limit admits another recovery.
     long timeToNext(long now) {
-        return settings.rate().isEmpty() || next == Long.MIN_VALUE
+        return settings.rate().isEmpty() || theoreticalStartTime == Long.MIN_VALUE
                 ? 0
-                : Math.max(0, next - (settings.burst() - 1) * interval() - now);
+                : Math.max(0, theoreticalStartTime - (settings.burst() - 1) * interval() - now);
     }
 
     private long interval() {
@@ -125,19 +131,19 @@ final class RecoveryThrottle {
     }
 
     /// Records the start of a recovery.
-    void begun(PartitionId partition, long now) {
+    void onRecoveryStarted(PartitionId partition, long now) {
         if (settings.rate().isPresent()) {
-            next = Math.max(next, now) + interval();
+            theoreticalStartTime = Math.max(theoreticalStartTime, now) + interval();
         }
         if (settings.perNode().isPresent()) {
-            nodes.put(partition, nodesOf(partition));
-            nodes.get(partition).forEach(node -> recoveries[node]++);
+            involvedNodes.put(partition, nodesOf(partition));
+            involvedNodes.get(partition).forEach(node -> recoveriesPerNode[node]++);
         }
     }
 
     /// Records the end of a recovery.
-    void over(PartitionId partition) {
-        nodes.getOrDefault(partition, List.of()).forEach(node -> recoveries[node]--);
-        nodes.remove(partition);
+    void onRecoveryEnded(PartitionId partition) {
+        involvedNodes.getOrDefault(partition, List.of()).forEach(node -> recoveriesPerNode[node]--);
+        involvedNodes.remove(partition);
     }
 }

@@ -26,7 +26,7 @@ final class ReplicaRebuilder {
 
     // The replicas that each failed shard held, and the buckets that may be rebuilt anywhere.
     private final Map<PartitionId, SortedSet<Integer>> lost = new TreeMap<>();
-    private final SortedSet<Integer> due = new TreeSet<>();
+    private final SortedSet<Integer> bucketsToRebuild = new TreeSet<>();
 
     /// @param healthy whether the coordinator considers a shard healthy
     /// @param rebuildAfter how long to wait for the shard that held a replica
@@ -41,7 +41,7 @@ final class ReplicaRebuilder {
         this.copies = copies;
         this.healthy = healthy;
         this.rebuildAfter = rebuildAfter;
-        this.deadlines = new Deadlines(context, partitions, "rebuild", this::waitNoLonger);
+        this.deadlines = new Deadlines(context, partitions, "rebuild", this::endGracePeriod);
     }
 
     /// Takes over the replicas that the previous coordinator had yet to rebuild. The grace periods
@@ -49,8 +49,10 @@ final class ReplicaRebuilder {
     void inherit(ReplicaRebuilder before) {
         before.lost.forEach(
                 (partition, ids) -> lost(partition, ids.stream().map(map::get).toList()));
-        before.copies.replicas().forEach(copy -> lost(copy.to, List.of(map.get(copy.bucket))));
-        due.addAll(before.due);
+        before.copies
+                .replicaTransfers()
+                .forEach(copy -> lost(copy.to, List.of(map.get(copy.bucket))));
+        bucketsToRebuild.addAll(before.bucketsToRebuild);
     }
 
     /// Records that a shard's replicas are no longer valid, and starts its grace period.
@@ -63,21 +65,22 @@ final class ReplicaRebuilder {
         }
     }
 
-    private void waitNoLonger(PartitionId partition) {
-        due.addAll(lost.remove(partition));
+    private void endGracePeriod(PartitionId partition) {
+        bucketsToRebuild.addAll(lost.remove(partition));
         rebuild();
     }
 
     /// Rebuilds on a returned shard those of its replicas that are still missing.
-    void returned(PartitionId partition) {
+    void onShardReturned(PartitionId partition) {
         deadlines.cancel(partition);
         var had = lost.remove(partition);
         if (had != null) {
             for (int bucket : had) {
-                if (isMissing(bucket) && map.get(bucket).parties().noneMatch(partition::equals)) {
-                    order(bucket, partition);
+                if (needsReplica(bucket)
+                        && map.get(bucket).involvedShards().noneMatch(partition::equals)) {
+                    requestCopy(bucket, partition);
                 } else {
-                    due.add(bucket);
+                    bucketsToRebuild.add(bucket);
                 }
             }
         }
@@ -85,28 +88,28 @@ final class ReplicaRebuilder {
 
     /// Rebuilds the replicas whose grace period has ended, where a suitable shard is available.
     void rebuild() {
-        due.removeIf(bucket -> map.missing(bucket) <= 0);
-        for (int bucket : due) {
-            var site = site(bucket);
-            while (isMissing(bucket) && site.isPresent()) {
-                order(bucket, site.get());
-                site = site(bucket);
+        bucketsToRebuild.removeIf(bucket -> map.missingReplicaCount(bucket) <= 0);
+        for (int bucket : bucketsToRebuild) {
+            var site = chooseShard(bucket);
+            while (needsReplica(bucket) && site.isPresent()) {
+                requestCopy(bucket, site.get());
+                site = chooseShard(bucket);
             }
         }
     }
 
-    private Optional<PartitionId> site(int bucket) {
-        return map.site(map.get(bucket), copies.receivers(bucket), healthy);
+    private Optional<PartitionId> chooseShard(int bucket) {
+        return map.chooseReplicaShard(map.get(bucket), copies.receivers(bucket), healthy);
     }
 
     /// Whether a bucket needs, and can get, more replicas than are being transferred.
-    private boolean isMissing(int bucket) {
+    private boolean needsReplica(int bucket) {
         return healthy.test(map.get(bucket).owner())
-                && !map.isBare(bucket)
-                && map.missing(bucket) > copies.receivers(bucket).size();
+                && !map.hasOwnerLostData(bucket)
+                && map.missingReplicaCount(bucket) > copies.receivers(bucket).size();
     }
 
-    private void order(int bucket, PartitionId to) {
-        copies.order(new Copy(bucket, to, Optional.empty()));
+    private void requestCopy(int bucket, PartitionId to) {
+        copies.requestCopy(new Copy(bucket, to, Optional.empty()));
     }
 }

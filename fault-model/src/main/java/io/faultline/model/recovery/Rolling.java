@@ -24,12 +24,12 @@ public record Rolling(
     }
 
     @Override
-    public int next(int owned, int missing) {
+    public int batchSize(int owned, int missing) {
         return Math.min(missing, batch);
     }
 
     @Override
-    public boolean goesOn() {
+    public boolean continuesAutomatically() {
         return true;
     }
 }

@@ -10,10 +10,10 @@ public sealed interface Scope permits Whole, Partial, Rolling {
     ///
     /// @param owned how many entities the shard owns
     /// @param missing how many of them are unavailable
-    int next(int owned, int missing);
+    int batchSize(int owned, int missing);
 
     /// Whether further batches follow automatically.
-    boolean goesOn();
+    boolean continuesAutomatically();
 
     /// How long operations resume between batches.
     default Duration gap() {

@@ -27,26 +27,26 @@ final class SharedPause implements Pauses {
     private final RecoverySettings settings;
     private final Suspicions suspicions;
     private final CoordinatorContext context;
-    private final long earlier;
-    private final IntConsumer timedOut;
+    private final long pauseNumberOffset;
+    private final IntConsumer onTimeout;
     private final Quiescence quiescence;
     private Optional<Timer> timeout = Optional.empty();
-    private long since;
+    private long startedAt;
 
     /// @param suspicions the status of each shard
-    /// @param earlier an upper bound on the pause numbers of earlier terms
-    /// @param timedOut called when in-flight operations have not drained in time
+    /// @param pauseNumberOffset an upper bound on the pause numbers of earlier terms
+    /// @param onTimeout called when in-flight operations have not drained in time
     SharedPause(
             RecoverySettings settings,
             Suspicions suspicions,
             CoordinatorContext context,
-            long earlier,
-            IntConsumer timedOut) {
+            long pauseNumberOffset,
+            IntConsumer onTimeout) {
         this.settings = settings;
         this.suspicions = suspicions;
         this.context = context;
-        this.earlier = earlier;
-        this.timedOut = timedOut;
+        this.pauseNumberOffset = pauseNumberOffset;
+        this.onTimeout = onTimeout;
         this.quiescence = new Quiescence(settings.pause());
     }
 
@@ -60,11 +60,9 @@ final class SharedPause implements Pauses {
 
     private void begin() {
         var awaited =
-                everyPartition()
-                        .filter(id -> suspicions.status(id) != PartitionStatus.FAILED)
-                        .toList();
+                allShards().filter(id -> suspicions.status(id) != PartitionStatus.FAILED).toList();
         quiescence.begin(awaited);
-        since = Kronos.currentTime();
+        startedAt = Kronos.currentTime();
         Kronos.observe(new Paused());
         awaited.forEach(this::tell);
         if (awaited.isEmpty()) {
@@ -72,7 +70,7 @@ final class SharedPause implements Pauses {
         } else {
             int pause = quiescence.pause();
             var callback =
-                    new Callback("end the wait of pause", pause, () -> timedOut.accept(pause));
+                    new Callback("end the wait of pause", pause, () -> onTimeout.accept(pause));
             timeout =
                     Optional.of(
                             context.host()
@@ -86,7 +84,7 @@ final class SharedPause implements Pauses {
 
     @Override
     public void tell(PartitionId partition) {
-        long pause = earlier + quiescence.pause();
+        long pause = pauseNumberOffset + quiescence.pause();
         context.send(
                 partition,
                 quiescence.isPaused()
@@ -104,7 +102,9 @@ final class SharedPause implements Pauses {
 
     @Override
     public List<PartitionId> quiesced(PartitionId partition, long pause) {
-        return pause == earlier + quiescence.pause() ? notWaitedFor(partition) : List.of();
+        return pause == pauseNumberOffset + quiescence.pause()
+                ? notWaitedFor(partition)
+                : List.of();
     }
 
     @Override
@@ -134,7 +134,7 @@ final class SharedPause implements Pauses {
                 timeout.ifPresent(Timer::cancel);
             }
             Kronos.observe(new Resumed(duration()));
-            everyPartition().forEach(this::tell);
+            allShards().forEach(this::tell);
         }
     }
 
@@ -169,10 +169,10 @@ final class SharedPause implements Pauses {
     }
 
     private Duration duration() {
-        return Duration.ofNanos(Kronos.currentTime() - since);
+        return Duration.ofNanos(Kronos.currentTime() - startedAt);
     }
 
-    private Stream<PartitionId> everyPartition() {
+    private Stream<PartitionId> allShards() {
         return IntStream.range(0, suspicions.total()).mapToObj(PartitionId::new);
     }
 }

@@ -17,10 +17,10 @@ public final class Succession {
     private final Subscribers subscribers = new Subscribers();
     private final List<Hazard> hazards = new ArrayList<>();
     private List<Prevention> prevented = List.of();
-    private Optional<Legacy> last = Optional.empty();
+    private Optional<Legacy> latestCoordinator = Optional.empty();
 
     /// The state of a coordinator that has taken office.
-    record Legacy(View view, CoordinatorTerm mandate) {}
+    record Legacy(View view, CoordinatorTerm term) {}
 
     Subscribers subscribers() {
         return subscribers;
@@ -41,19 +41,19 @@ public final class Succession {
     }
 
     /// The state of the latest coordinator, if there has been one.
-    Optional<Legacy> last() {
-        return last;
+    Optional<Legacy> latestCoordinator() {
+        return latestCoordinator;
     }
 
     /// Records that a coordinator takes office, unless one with a later term already has.
     void enter(View view, CoordinatorTerm mandate) {
-        if (last.filter(legacy -> legacy.mandate.term() > mandate.term()).isEmpty()) {
-            last = Optional.of(new Legacy(view, mandate));
+        if (latestCoordinator.filter(legacy -> legacy.term.term() > mandate.term()).isEmpty()) {
+            latestCoordinator = Optional.of(new Legacy(view, mandate));
         }
     }
 
     /// Whether the coordinator of this term has no successor.
     boolean isLast(CoordinatorTerm mandate) {
-        return last.filter(legacy -> legacy.mandate == mandate).isPresent();
+        return latestCoordinator.filter(legacy -> legacy.term == mandate).isPresent();
     }
 }

@@ -7,12 +7,12 @@ import io.faultline.model.Definition;
 public record Whole() implements Scope {
 
     @Override
-    public int next(int owned, int missing) {
+    public int batchSize(int owned, int missing) {
         return missing;
     }
 
     @Override
-    public boolean goesOn() {
+    public boolean continuesAutomatically() {
         return false;
     }
 }

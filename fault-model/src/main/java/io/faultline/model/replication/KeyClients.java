@@ -42,12 +42,12 @@ public final class KeyClients {
     private final Replication settings;
     private final List<List<Replica>> replicas;
     private final Address address;
-    private final Map<Long, Wish> open = new HashMap<>(); // never iterated
-    private long number;
+    private final Map<Long, Wish> pendingOperations = new HashMap<>(); // never iterated
+    private long operationCount;
 
     // For each key, the last version issued, and the time at which each version was acknowledged.
-    private final long[] written;
-    private final List<NavigableMap<Long, Long>> confirmed;
+    private final long[] lastWrittenVersions;
+    private final List<NavigableMap<Long, Long>> acknowledgedVersions;
 
     /// The clients' network endpoint.
     private final class Address extends ColocatedEndpoint {
@@ -66,30 +66,36 @@ public final class KeyClients {
     static final class Wish {
         private final int key;
         private final Optional<Version> written;
-        private final int needed;
-        private final int asked;
-        private final long newest;
-        private final long since = Kronos.currentTime();
+        private final int requiredResponses;
+        private final int contactedReplicas;
+        private final long newestAcknowledgedAtStart;
+        private final long startedAt = Kronos.currentTime();
         private final SequencedMap<PartitionId, Version> answers = new LinkedHashMap<>();
-        private Timer patience;
+        private Timer timeoutTimer;
 
-        /// @param newest the newest version acknowledged when the operation starts
-        private Wish(int key, Optional<Version> written, int needed, int asked, long newest) {
+        /// @param newestAcknowledgedAtStart the newest version acknowledged when the operation
+        ///   starts
+        private Wish(
+                int key,
+                Optional<Version> written,
+                int requiredResponses,
+                int contactedReplicas,
+                long newestAcknowledgedAtStart) {
             this.key = key;
             this.written = written;
-            this.needed = needed;
-            this.asked = asked;
-            this.newest = newest;
+            this.requiredResponses = requiredResponses;
+            this.contactedReplicas = contactedReplicas;
+            this.newestAcknowledgedAtStart = newestAcknowledgedAtStart;
         }
 
-        private Version best() {
+        private Version newestResponse() {
             return answers.values().stream()
                     .max(Comparator.comparingLong(Version::number))
                     .orElse(Version.NOTHING);
         }
 
         private Duration age() {
-            return Duration.ofNanos(Kronos.currentTime() - since);
+            return Duration.ofNanos(Kronos.currentTime() - startedAt);
         }
     }
 
@@ -99,8 +105,8 @@ public final class KeyClients {
         this.settings = settings;
         this.replicas = replicas;
         this.address = new Address(place);
-        this.written = new long[replicas.size()];
-        this.confirmed =
+        this.lastWrittenVersions = new long[replicas.size()];
+        this.acknowledgedVersions =
                 Stream.generate(() -> (NavigableMap<Long, Long>) new TreeMap<>(Map.of(0L, 0L)))
                         .limit(replicas.size())
                         .toList();
@@ -108,43 +114,43 @@ public final class KeyClients {
 
     /// Starts the Poisson streams of writes and reads.
     public void start() {
-        settings.writes().ifPresent(this::awaitWrite);
-        settings.reads().ifPresent(this::awaitRead);
+        settings.writes().ifPresent(this::scheduleWrite);
+        settings.reads().ifPresent(this::scheduleRead);
     }
 
-    private void awaitWrite(Rate rate) {
+    private void scheduleWrite(Rate rate) {
         Kronos.after(
-                untilNext(rate, "replication.writes"),
+                nanosUntilNext(rate, "replication.writes"),
                 Turn.DELIVERY.ofNobody(),
                 () -> this.writeAny(rate));
     }
 
-    private void awaitRead(Rate rate) {
+    private void scheduleRead(Rate rate) {
         Kronos.after(
-                untilNext(rate, "replication.reads"),
+                nanosUntilNext(rate, "replication.reads"),
                 Turn.DELIVERY.ofNobody(),
                 () -> this.readAny(rate));
     }
 
-    private static long untilNext(Rate rate, String stream) {
+    private static long nanosUntilNext(Rate rate, String stream) {
         return new Exponential(NANOS_PER_SECOND / rate.perSecond())
                 .sampleNanos(Kronos.random(stream));
     }
 
-    private int any() {
+    private int randomKey() {
         return Kronos.random("replication.keys").nextInt(replicas.size());
     }
 
     /// Writes a random key, and schedules the next write.
     public void writeAny(Rate rate) {
-        beginWrite(any());
-        awaitWrite(rate);
+        beginWrite(randomKey());
+        scheduleWrite(rate);
     }
 
     /// Reads a random key, and schedules the next read.
     public void readAny(Rate rate) {
-        beginRead(any());
-        awaitRead(rate);
+        beginRead(randomKey());
+        scheduleRead(rate);
     }
 
     /// Writes a key once.
@@ -158,22 +164,22 @@ public final class KeyClients {
     }
 
     private void beginWrite(int key) {
-        var version = new Version(++written[key], Kronos.currentTime());
-        ask(key, Optional.of(version), settings.write());
+        var version = new Version(++lastWrittenVersions[key], Kronos.currentTime());
+        startOperation(key, Optional.of(version), settings.write());
     }
 
     private void beginRead(int key) {
-        ask(key, Optional.empty(), settings.read());
+        startOperation(key, Optional.empty(), settings.read());
     }
 
-    private void ask(int key, Optional<Version> version, Consistency level) {
-        int needed = level.needed(settings.factor());
-        var asked = asked(replicas.get(key), needed);
-        long newest = confirmed.get(key).lastKey();
+    private void startOperation(int key, Optional<Version> version, Consistency level) {
+        int needed = level.requiredResponses(settings.factor());
+        var asked = replicasToContact(replicas.get(key), needed);
+        long newest = acknowledgedVersions.get(key).lastKey();
         var wish = new Wish(key, version, needed, asked.size(), newest);
-        long mine = ++number;
-        open.put(mine, wish);
-        wish.patience =
+        long mine = ++operationCount;
+        pendingOperations.put(mine, wish);
+        wish.timeoutTimer =
                 Kronos.timer(
                         settings.timeout().toNanos(),
                         Turn.TIMER.ofNobody(),
@@ -181,7 +187,7 @@ public final class KeyClients {
         asked.forEach(replica -> send(replica, mine, wish, version));
     }
 
-    private List<Replica> asked(List<Replica> all, int needed) {
+    private List<Replica> replicasToContact(List<Replica> all, int needed) {
         if (settings.ask() == Asked.ALL) {
             return all;
         }
@@ -200,7 +206,7 @@ public final class KeyClients {
                         mine,
                         wish.key,
                         version,
-                        wish.since + settings.timeout().toNanos());
+                        wish.startedAt + settings.timeout().toNanos());
         replica.host().network().send(address, replica, request);
     }
 
@@ -209,7 +215,7 @@ public final class KeyClients {
         if (address.node().network().arrives(envelope)
                 && !envelope.isCopy()
                 && envelope.message() instanceof Answer(var request, var version)) {
-            var wish = open.get(request.number());
+            var wish = pendingOperations.get(request.number());
             if (wish != null) {
                 wish.answers.put(request.partition(), version);
                 answered(request.number(), wish);
@@ -219,39 +225,39 @@ public final class KeyClients {
 
     private void answered(long mine, Wish wish) {
         int answers = wish.answers.size();
-        if (answers == wish.needed) {
-            done(wish);
+        if (answers == wish.requiredResponses) {
+            complete(wish);
         }
-        if (answers >= wish.needed && wish.written.isEmpty() && settings.readRepair()) {
+        if (answers >= wish.requiredResponses && wish.written.isEmpty() && settings.readRepair()) {
             repair(wish);
         }
-        if (answers == wish.asked) {
-            wish.patience.cancel();
-            open.remove(mine);
+        if (answers == wish.contactedReplicas) {
+            wish.timeoutTimer.cancel();
+            pendingOperations.remove(mine);
         }
     }
 
-    private void done(Wish wish) {
-        var known = confirmed.get(wish.key);
+    private void complete(Wish wish) {
+        var known = acknowledgedVersions.get(wish.key);
         if (wish.written.isPresent()) {
             long version = wish.written.get().number();
             known.put(version, Kronos.currentTime());
             Kronos.observe(new KeyWritten(wish.key, version, wish.age()));
             return;
         }
-        long version = wish.best().number();
+        long version = wish.newestResponse().number();
         var missed =
-                version < wish.newest
-                        ? known.subMap(version, false, wish.newest, true)
+                version < wish.newestAcknowledgedAtStart
+                        ? known.subMap(version, false, wish.newestAcknowledgedAtStart, true)
                         : new TreeMap<Long, Long>();
-        long stale = missed.values().stream().mapToLong(at -> wish.since - at).max().orElse(0);
+        long stale = missed.values().stream().mapToLong(at -> wish.startedAt - at).max().orElse(0);
         Kronos.observe(
                 new KeyRead(wish.key, version, missed.size(), Duration.ofNanos(stale), wish.age()));
     }
 
     /// Read repair: sends the newest version to the replicas that returned an older one.
     private void repair(Wish wish) {
-        var best = wish.best();
+        var best = wish.newestResponse();
         for (var replica : replicas.get(wish.key)) {
             var known = wish.answers.get(replica.id());
             if (known != null && best.isAfter(known)) {
@@ -263,16 +269,16 @@ public final class KeyClients {
 
     /// Ends an operation at its timeout, and records a failure if too few replicas responded.
     public void timedOut(long mine) {
-        var wish = open.remove(mine);
+        var wish = pendingOperations.remove(mine);
         int answers = wish.answers.size();
-        if (answers >= wish.needed) {
+        if (answers >= wish.requiredResponses) {
             return;
         }
         if (wish.written.isPresent()) {
             long version = wish.written.get().number();
-            Kronos.observe(new WriteFailed(wish.key, version, answers, wish.needed));
+            Kronos.observe(new WriteFailed(wish.key, version, answers, wish.requiredResponses));
         } else {
-            Kronos.observe(new ReadFailed(wish.key, answers, wish.needed));
+            Kronos.observe(new ReadFailed(wish.key, answers, wish.requiredResponses));
         }
     }
 

@@ -33,13 +33,14 @@ public final class Replica extends Actor {
     private final ReplicaCounts remaining;
     private final Optional<Journal> journal;
     private final SortedMap<Integer, Version> stored = new TreeMap<>();
-    private final SortedMap<Integer, Version> saved = new TreeMap<>(); // what a crash leaves
+    private final SortedMap<Integer, Version> durableVersions =
+            new TreeMap<>(); // what a crash leaves
 
     // The shards that share keys with this one, in rank order, the keys shared with each, and the
     // position of the round-robin for anti-entropy.
     private List<Replica> others = List.of();
-    private List<List<Integer>> shared = List.of();
-    private int compared;
+    private List<List<Integer>> sharedKeys = List.of();
+    private int comparisonCount;
     private KeyClients clients;
 
     Replica(Partition partition, Replication settings, ReplicaCounts remaining) {
@@ -63,7 +64,7 @@ public final class Replica extends Actor {
     @NonEvent
     void meet(List<Replica> others, List<List<Integer>> shared, KeyClients clients) {
         this.others = others;
-        this.shared = shared;
+        this.sharedKeys = shared;
         this.clients = clients;
     }
 
@@ -71,7 +72,7 @@ public final class Replica extends Actor {
     @NonEvent
     void give(int key) {
         stored.put(key, new Version(0, 0));
-        saved.put(key, new Version(0, 0));
+        durableVersions.put(key, new Version(0, 0));
         remaining.add(key);
     }
 
@@ -89,11 +90,11 @@ public final class Replica extends Actor {
     /// Starts anti-entropy, if it is configured.
     public void start() {
         if (host().isUp()) {
-            awaitComparison();
+            scheduleAntiEntropy();
         }
     }
 
-    private void awaitComparison() {
+    private void scheduleAntiEntropy() {
         settings.compare()
                 .filter(_ -> !others.isEmpty())
                 .ifPresent(period ->
@@ -102,17 +103,19 @@ public final class Replica extends Actor {
 
     /// Starts an anti-entropy exchange with the next shard.
     public void compare() {
-        if (!remembers()) {
+        if (!isJournalReadable()) {
             return;
         }
-        int other = compared++ % others.size();
-        send(others.get(other), new Comparison(others.get(other).id, id, known(other), true));
-        awaitComparison();
+        int other = comparisonCount++ % others.size();
+        send(
+                others.get(other),
+                new Comparison(others.get(other).id, id, sharedVersions(other), true));
+        scheduleAntiEntropy();
     }
 
-    private SortedMap<Integer, Version> known(int other) {
+    private SortedMap<Integer, Version> sharedVersions(int other) {
         var known = new TreeMap<Integer, Version>();
-        shared.get(other).forEach(key -> known.put(key, version(key)));
+        sharedKeys.get(other).forEach(key -> known.put(key, version(key)));
         return known;
     }
 
@@ -137,7 +140,7 @@ public final class Replica extends Actor {
 
     /// Executes a request that has reached the head of the node's queue.
     private void serve(Request request) {
-        if (!remembers()) {
+        if (!isJournalReadable()) {
             return;
         }
         request.written().ifPresent(version -> store(request.key(), version));
@@ -149,7 +152,7 @@ public final class Replica extends Actor {
     }
 
     /// Whether the journal is readable. If it is not, this replica does not participate.
-    private boolean remembers() {
+    private boolean isJournalReadable() {
         return journal.filter(written -> !written.isReadable()).isEmpty();
     }
 
@@ -157,8 +160,8 @@ public final class Replica extends Actor {
         journal.ifPresent(disk ->
                 disk.write(
                         Turn.DELIVERY.of(id),
-                        () -> saved.merge(key, version, Replica::newer),
-                        whileUp(() -> flushed(request)),
+                        () -> durableVersions.merge(key, version, Replica::newer),
+                        whileUp(() -> onFlushed(request)),
                         () -> {}));
     }
 
@@ -168,7 +171,7 @@ public final class Replica extends Actor {
 
     /// Acknowledges a write that the journal has accepted. After a disk failure, this is not called
     /// and the client gets no response.
-    private void flushed(Optional<Request> request) {
+    private void onFlushed(Optional<Request> request) {
         request.filter(asked -> asked.number() > 0).ifPresent(this::answer);
     }
 
@@ -178,7 +181,7 @@ public final class Replica extends Actor {
     }
 
     private void compare(Comparison comparison) {
-        if (!remembers()) {
+        if (!isJournalReadable()) {
             return;
         }
         var newer = new TreeMap<Integer, Version>();
@@ -216,17 +219,17 @@ public final class Replica extends Actor {
     public void nodeCrashed() {
         if (journal.isPresent()) {
             stored.keySet().stream()
-                    .filter(key -> !saved.containsKey(key))
+                    .filter(key -> !durableVersions.containsKey(key))
                     .forEach(remaining::remove);
             stored.clear();
-            stored.putAll(saved);
+            stored.putAll(durableVersions);
         }
     }
 
     @Override
     @NonEvent
     public void nodeRestarted() {
-        awaitComparison();
+        scheduleAntiEntropy();
     }
 
     @Override
@@ -234,6 +237,6 @@ public final class Replica extends Actor {
     public void nodeWiped() {
         stored.keySet().forEach(remaining::remove);
         stored.clear();
-        saved.clear();
+        durableVersions.clear();
     }
 }

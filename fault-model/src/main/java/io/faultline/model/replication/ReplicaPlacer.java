@@ -18,18 +18,18 @@ final class ReplicaPlacer {
     private final int[] nodes;
     private final String[] domains;
     private final long domainCount;
-    private final int factor;
+    private final int replicationFactor;
     private final int permutations;
 
     /// @param nodes the node of each shard
     /// @param domains the failure domain of each shard; all equal if domains do not matter
-    /// @param factor the replication factor
+    /// @param replicationFactor the replication factor
     /// @param permutations how many times the shards are divided into copysets
-    ReplicaPlacer(int[] nodes, String[] domains, int factor, int permutations) {
+    ReplicaPlacer(int[] nodes, String[] domains, int replicationFactor, int permutations) {
         this.nodes = nodes;
         this.domains = domains;
         this.domainCount = Stream.of(domains).distinct().count();
-        this.factor = factor;
+        this.replicationFactor = replicationFactor;
         this.permutations = permutations;
     }
 
@@ -66,12 +66,12 @@ final class ReplicaPlacer {
         var order = new Deck(chance).shuffled();
         var left = new ArrayList<>(IntStream.range(0, nodes.length).map(order).boxed().toList());
         var sets = new ArrayList<int[]>();
-        while (left.size() >= factor) {
+        while (left.size() >= replicationFactor) {
             if (domainCount > 1) {
-                fullestFirst(left);
+                sortByDomainSize(left);
             }
             var set = pick(left.size(), left::get);
-            if (set.length < factor) {
+            if (set.length < replicationFactor) {
                 break;
             }
             IntStream.of(set).forEach(rank -> left.remove(Integer.valueOf(rank)));
@@ -81,7 +81,7 @@ final class ReplicaPlacer {
     }
 
     /// Sorts the domains with the most remaining shards first, so the last sets can be spread too.
-    private void fullestFirst(List<Integer> ranks) {
+    private void sortByDomainSize(List<Integer> ranks) {
         var sizes = new HashMap<String, Integer>(); // never iterated
         ranks.forEach(rank -> sizes.merge(domains[rank], 1, Integer::sum));
         ranks.sort(Comparator.comparingInt(rank -> -sizes.get(domains[rank])));
@@ -89,12 +89,12 @@ final class ReplicaPlacer {
 
     /// Greedily picks candidates, each time the first whose domain has the fewest picks so far.
     private int[] pick(int candidates, IntUnaryOperator candidate) {
-        var chosen = new int[factor];
-        for (int size = 0; size < factor; size++) {
+        var chosen = new int[replicationFactor];
+        for (int size = 0; size < replicationFactor; size++) {
             long fewest = Long.MAX_VALUE;
             for (int i = 0; i < candidates && fewest > size / domainCount; i++) {
                 int rank = candidate.applyAsInt(i);
-                long neighbours = neighbours(rank, chosen, size);
+                long neighbours = chosenInSameDomain(rank, chosen, size);
                 if (neighbours < fewest) {
                     fewest = neighbours;
                     chosen[size] = rank;
@@ -108,7 +108,7 @@ final class ReplicaPlacer {
     }
 
     /// The number of chosen shards in a shard's domain; the maximum value if one is on its node.
-    private long neighbours(int rank, int[] chosen, int size) {
+    private long chosenInSameDomain(int rank, int[] chosen, int size) {
         long count = 0;
         for (int i = 0; i < size; i++) {
             if (nodes[chosen[i]] == nodes[rank]) {
@@ -122,11 +122,11 @@ final class ReplicaPlacer {
     /// A lazy Fisher-Yates shuffle of all ranks.
     private final class Deck {
         private final int[] ranks = IntStream.range(0, nodes.length).toArray();
-        private final RandomStream chance;
+        private final RandomStream random;
         private int drawn;
 
-        Deck(RandomStream chance) {
-            this.chance = chance;
+        Deck(RandomStream random) {
+            this.random = random;
         }
 
         /// Starts a new permutation, independent of the last.
@@ -137,7 +137,7 @@ final class ReplicaPlacer {
 
         private int at(int i) {
             while (drawn <= i) {
-                int other = drawn + chance.nextInt(ranks.length - drawn);
+                int other = drawn + random.nextInt(ranks.length - drawn);
                 int rank = ranks[other];
                 ranks[other] = ranks[drawn];
                 ranks[drawn] = rank;

@@ -106,13 +106,13 @@ public record Replication(
             for (var partition : partitions) {
                 replicas.add(context.house(new Replica(partition, this, remaining)));
             }
-            var ranks = sites(context.topology());
+            var ranks = replicaRanks(context.topology());
             var ofKeys =
                     ranks.stream()
                             .map(some -> IntStream.of(some).mapToObj(replicas::get).toList())
                             .toList();
             clients.add(new KeyClients(this, ofKeys, context.node(Topology.COORDINATOR)));
-            introduce(ranks, replicas, clients.getFirst());
+            connectReplicas(ranks, replicas, clients.getFirst());
         });
         context.onStart(() -> clients.getFirst().start());
         context.onStartOfEach((partition, late) -> {
@@ -122,7 +122,7 @@ public record Replication(
     }
 
     /// Gives each replica its keys, and the other replicas that share them.
-    private void introduce(List<int[]> ranks, List<Replica> replicas, KeyClients clients) {
+    private void connectReplicas(List<int[]> ranks, List<Replica> replicas, KeyClients clients) {
         var shared = new ArrayList<SortedMap<Integer, List<Integer>>>();
         replicas.forEach(_ -> shared.add(new TreeMap<>()));
         for (int key = 0; key < keys; key++) {
@@ -146,7 +146,7 @@ public record Replication(
     }
 
     /// The ranks of the shards that hold each key's replicas.
-    private List<int[]> sites(Topology topology) {
+    private List<int[]> replicaRanks(Topology topology) {
         var sites =
                 new ReplicaPlacer(
                         topology.partitionIds().stream().mapToInt(topology::nodeIndexOf).toArray(),

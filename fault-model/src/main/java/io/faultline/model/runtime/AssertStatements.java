@@ -30,8 +30,8 @@ import java.util.Set;
 /// out whether assertions are enabled.
 final class AssertStatements implements CodeTransform {
 
-    private static final String STATUS = "desiredAssertionStatus";
-    private static final String DISABLED = "$assertionsDisabled";
+    private static final String STATUS_METHOD = "desiredAssertionStatus";
+    private static final String DISABLED_FIELD = "$assertionsDisabled";
     private static final ClassDesc ERROR = ClassDesc.of("java.lang.AssertionError");
     private static final ClassDesc FAILURES = ClassDesc.of("java.lang.ProgramFailures");
 
@@ -41,16 +41,17 @@ final class AssertStatements implements CodeTransform {
                     ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
 
     private final List<ExceptionCatch> handlers = new ArrayList<>();
-    private final Set<Label> passed = new HashSet<>(); // looked up, never iterated
+    private final Set<Label> visitedLabels = new HashSet<>(); // looked up, never iterated
 
     /// How many statements have begun whose error has not been constructed yet.
-    private int open;
+    private int openStatements;
 
     private AssertStatements() {}
 
-    static byte[] enabledIn(byte[] bytes, AssertionRules rules) {
+    static byte[] enableAssertions(byte[] bytes, AssertionRules rules) {
         var type = CLASS_FILE.parse(bytes);
-        return hasAny(type) && rules.enables(type.thisClass().asInternalName().replace('/', '.'))
+        return hasAssertions(type)
+                        && rules.enables(type.thisClass().asInternalName().replace('/', '.'))
                 ? CLASS_FILE.transformClass(
                         type,
                         ClassTransform.transformingMethodBodies(
@@ -58,10 +59,10 @@ final class AssertStatements implements CodeTransform {
                 : bytes;
     }
 
-    private static boolean hasAny(ClassModel type) {
+    private static boolean hasAssertions(ClassModel type) {
         for (var entry : type.constantPool()) {
             if (entry instanceof Utf8Entry text
-                    && (text.equalsString(STATUS) || text.equalsString(DISABLED))) {
+                    && (text.equalsString(STATUS_METHOD) || text.equalsString(DISABLED_FIELD))) {
                 return true;
             }
         }
@@ -73,15 +74,17 @@ final class AssertStatements implements CodeTransform {
         code.with(element);
         switch (element) {
             case ExceptionCatch handler when catchesError(handler) -> handlers.add(handler);
-            case LabelTarget target -> passed.add(target.label());
+            case LabelTarget target -> visitedLabels.add(target.label());
             case FieldInstruction field
                     when field.opcode() == Opcode.GETSTATIC
-                            && field.name().equalsString(DISABLED) ->
-                    open++;
-            case InvokeInstruction call when isOf(call, ConstantDescs.CD_Class, STATUS) ->
+                            && field.name().equalsString(DISABLED_FIELD) ->
+                    openStatements++;
+            case InvokeInstruction call
+                    when isCallTo(call, ConstantDescs.CD_Class, STATUS_METHOD) ->
                     code.pop().iconst_1();
-            case InvokeInstruction call when open > 0 && isOf(call, ERROR, "<init>") -> {
-                open--;
+            case InvokeInstruction call
+                    when openStatements > 0 && isCallTo(call, ERROR, "<init>") -> {
+                openStatements--;
                 if (!isCaught()) {
                     code.dup()
                             .invokestatic(
@@ -98,12 +101,14 @@ final class AssertStatements implements CodeTransform {
         return handler.catchType().filter(type -> type.matches(ERROR)).isPresent();
     }
 
-    private static boolean isOf(InvokeInstruction call, ClassDesc owner, String name) {
+    private static boolean isCallTo(InvokeInstruction call, ClassDesc owner, String name) {
         return call.name().equalsString(name) && call.owner().matches(owner);
     }
 
     private boolean isCaught() {
         return handlers.stream()
-                .anyMatch(it -> passed.contains(it.tryStart()) && !passed.contains(it.tryEnd()));
+                .anyMatch(it ->
+                        visitedLabels.contains(it.tryStart())
+                                && !visitedLabels.contains(it.tryEnd()));
     }
 }

@@ -42,23 +42,23 @@ import java.util.zip.CRC32C;
 /// The real files are read outside the simulated program, which never sees their real paths.
 final class ClassCache {
 
-    private static final String GUARDED = " guarded";
+    private static final String GUARDED_KEY_SUFFIX = " guarded";
 
     /// The runs after which a class path that none of them has used is forgotten.
-    private static final int IDLE_RUNS = 32;
+    private static final int MAX_IDLE_RUNS = 32;
 
-    /// The limit on [#others] and [#guarded] together, because a program may generate different
-    /// classes in every run. Further classes are transformed each time.
+    /// The limit on [#customLoaderClasses] and [#guarded] together, because a program may generate
+    /// different classes in every run. Further classes are transformed each time.
     private static final long MAX_BYTES_BY_CONTENT = 256L << 20;
 
-    private static final Map<String, ClassCache> ALL = new ConcurrentHashMap<>();
+    private static final Map<String, ClassCache> INSTANCES = new ConcurrentHashMap<>();
 
-    private final URLClassLoader files;
+    private final URLClassLoader resourceLoader;
     private final Supplier<CallRedirector> redirector;
-    private final TransformedClasses stored;
+    private final TransformedClasses diskCache;
     private final AssertionRules assertions;
     private final boolean keepsOriginals;
-    private final UnaryOperator<URL> seen;
+    private final UnaryOperator<URL> toVisibleUrl;
     private final Map<String, Changed> classes = new ConcurrentHashMap<>();
     private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
 
@@ -66,9 +66,9 @@ final class ClassCache {
     private final Set<FileVersion> jars = ConcurrentHashMap.newKeySet();
 
     /// Instrumented classes of the programs' own class loaders, by their original bytes.
-    private final Map<Content, byte[]> others = new ConcurrentHashMap<>();
+    private final Map<Content, byte[]> customLoaderClasses = new ConcurrentHashMap<>();
 
-    /// Created for the first class that is not [#stored].
+    /// Created for the first class that is not [#diskCache].
     private CallRedirector redirect;
 
     /// Classes for reused loaders, by their bytes without guards.
@@ -79,7 +79,7 @@ final class ClassCache {
     private final String key;
 
     /// Opened for the first guarded class, which a single run never needs.
-    private TransformedClasses storedGuards;
+    private TransformedClasses guardedDiskCache;
 
     /// An instrumented class, ready to run in virtual time.
     ///
@@ -115,23 +115,23 @@ final class ClassCache {
             Supplier<CallRedirector> redirector,
             AssertionRules assertions,
             boolean keepsOriginals,
-            UnaryOperator<URL> seen) {
+            UnaryOperator<URL> toVisibleUrl) {
         this.assertions = assertions;
         this.keepsOriginals = keepsOriginals;
-        this.files = new URLClassLoader(places, null);
+        this.resourceLoader = new URLClassLoader(places, null);
         this.redirector = redirector;
         this.key = key;
-        this.stored = outside(() -> TransformedClasses.of(key));
-        this.seen = seen;
-        Stream.of(places).forEach(this::use);
+        this.diskCache = runOutsideProgram(() -> TransformedClasses.of(key));
+        this.toVisibleUrl = toVisibleUrl;
+        Stream.of(places).forEach(this::trackJar);
     }
 
-    private void use(URL place) {
-        edition(place).filter(it -> it.file().isFile()).ifPresent(jars::add);
+    private void trackJar(URL place) {
+        fileVersion(place).filter(it -> it.file().isFile()).ifPresent(jars::add);
     }
 
     /// The current version of a file; empty for an entry of a jar.
-    private static Optional<FileVersion> edition(URL place) {
+    private static Optional<FileVersion> fileVersion(URL place) {
         return place.getProtocol().equals("file")
                 ? Optional.of(FileVersion.of(new File(URI.create(place.toString()))))
                 : Optional.empty();
@@ -143,7 +143,7 @@ final class ClassCache {
     /// @param redirect creates the transformer for that variant
     /// @param assertions which `assert` statements are executed
     /// @param keepsOriginals whether [#find] returns classes unchanged, for agents to transform
-    ///   before they are [#changed]
+    ///   before they are [#instrumentCustomClass]
     /// @param seen maps a real URL to the URL that the program sees
     static ClassCache of(
             URL[] places,
@@ -153,7 +153,7 @@ final class ClassCache {
             boolean keepsOriginals,
             UnaryOperator<URL> seen) {
         var cache =
-                ALL.compute(
+                INSTANCES.compute(
                         Arrays.toString(places) + kind + assertions + keepsOriginals,
                         (key, known) ->
                                 known != null
@@ -174,9 +174,9 @@ final class ClassCache {
     /// Counts a run, and forgets the class paths that are no longer used. All programs must have
     /// ended.
     static void evictIdle() {
-        for (var cache : ALL.values()) {
-            if (cache.idleRuns.getAndIncrement() >= IDLE_RUNS) {
-                ALL.remove(cache.key);
+        for (var cache : INSTANCES.values()) {
+            if (cache.idleRuns.getAndIncrement() >= MAX_IDLE_RUNS) {
+                INSTANCES.remove(cache.key);
                 cache.close();
             }
         }
@@ -184,17 +184,17 @@ final class ClassCache {
 
     /// Otherwise the JVM's cleaner would close the jars while a program is running.
     private void close() {
-        TransformedClasses.forget(key);
-        TransformedClasses.forget(key + GUARDED);
+        TransformedClasses.unload(key);
+        TransformedClasses.unload(key + GUARDED_KEY_SUFFIX);
         try {
-            files.close();
+            resourceLoader.close();
         } catch (IOException _) {
             // The jars were only read.
         }
     }
 
     /// Runs a task outside the simulated program, which is suspended meanwhile.
-    private static <T> T outside(Supplier<T> task) {
+    private static <T> T runOutsideProgram(Supplier<T> task) {
         var jvm = GuestJvm.here();
         return jvm == null ? task.get() : jvm.outside(task);
     }
@@ -210,7 +210,7 @@ final class ClassCache {
         if (known != null && known.file().isEmpty()) {
             return known;
         }
-        return outside(() ->
+        return runOutsideProgram(() ->
                 classes.compute(
                         name,
                         (_, before) ->
@@ -220,20 +220,20 @@ final class ClassCache {
     }
 
     private Changed read(String file) {
-        var place = files.findResource(file);
+        var place = resourceLoader.findResource(file);
         if (place == null) {
             var nowhere = new CodeSource(null, (Certificate[]) null);
             return RocksDbNatives.substitute(file)
-                    .map(bytes -> keepsOriginals ? bytes : change(bytes))
+                    .map(bytes -> keepsOriginals ? bytes : instrumentViaDiskCache(bytes))
                     .map(bytes -> new Changed(bytes, nowhere, Optional.empty(), Optional.empty()))
                     .orElse(null);
         }
-        var edition = edition(place);
+        var edition = fileVersion(place);
         try (var in = place.openStream()) {
             var root = root(place, file);
             return new Changed(
-                    keepsOriginals ? in.readAllBytes() : change(in.readAllBytes()),
-                    new CodeSource(seen.apply(root), (Certificate[]) null),
+                    keepsOriginals ? in.readAllBytes() : instrumentViaDiskCache(in.readAllBytes()),
+                    new CodeSource(toVisibleUrl.apply(root), (Certificate[]) null),
                     manifests.computeIfAbsent(root, _ -> manifest(root, place)),
                     edition);
         } catch (IOException e) {
@@ -249,7 +249,7 @@ final class ClassCache {
     }
 
     private Optional<Manifest> manifest(URL root, URL place) {
-        use(root);
+        trackJar(root);
         try {
             return place.openConnection() instanceof JarURLConnection jar
                     ? Optional.ofNullable(jar.getManifest())
@@ -259,9 +259,9 @@ final class ClassCache {
         }
     }
 
-    private byte[] change(byte[] original) {
+    private byte[] instrumentViaDiskCache(byte[] original) {
         try {
-            return stored.get(original, this::transform);
+            return diskCache.get(original, this::transform);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             if (isWellFormed(original)) {
                 throw e;
@@ -279,7 +279,7 @@ final class ClassCache {
         try {
             var copy =
                     files.transformClass(
-                            JumpTargets.foundIn(files.parse(type)), ClassTransform.ACCEPT_ALL);
+                            JumpTargets.withLabels(files.parse(type)), ClassTransform.ACCEPT_ALL);
             return copy.length > 0;
         } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return false;
@@ -291,24 +291,29 @@ final class ClassCache {
         if (redirect == null) {
             redirect = redirector.get();
         }
-        var bound = RocksDbNatives.replacedIn(original);
-        var type = assertions.enablesAny() ? AssertStatements.enabledIn(bound, assertions) : bound;
+        var bound = RocksDbNatives.replaceNatives(original);
+        var type =
+                assertions.enablesAny()
+                        ? AssertStatements.enableAssertions(bound, assertions)
+                        : bound;
         return redirect.apply(
-                        JumpTargets.foundIn(ClassFile.of().parse(type)), Replacements.PROGRAMS)
+                        JumpTargets.withLabels(ClassFile.of().parse(type)),
+                        Replacements.APPLICATION_CALLER)
                 .orElse(type);
     }
 
     /// Instruments a class that does not come from the class path.
-    byte[] changed(byte[] type) {
-        return outside(() -> byContent(others, type, this::change));
+    byte[] instrumentCustomClass(byte[] type) {
+        return runOutsideProgram(
+                () -> cachedByContent(customLoaderClasses, type, this::instrumentViaDiskCache));
     }
 
     /// Adds [InitialisationGuards] to a class that is ready to be defined.
     Optional<GuardedFile> guarded(byte[] type) {
-        return outside(() -> byContent(guarded, type, this::guard));
+        return runOutsideProgram(() -> cachedByContent(guarded, type, this::addGuards));
     }
 
-    private <T> T byContent(Map<Content, T> results, byte[] type, Function<byte[], T> step) {
+    private <T> T cachedByContent(Map<Content, T> results, byte[] type, Function<byte[], T> step) {
         var content = new Content(type);
         var result = results.get(content);
         if (result == null) {
@@ -321,31 +326,32 @@ final class ClassCache {
         return result;
     }
 
-    private Optional<GuardedFile> guard(byte[] type) {
-        if (storedGuards == null) {
-            storedGuards = TransformedClasses.of(key + GUARDED);
+    private Optional<GuardedFile> addGuards(byte[] type) {
+        if (guardedDiskCache == null) {
+            guardedDiskCache = TransformedClasses.of(key + GUARDED_KEY_SUFFIX);
         }
-        return InitialisationGuards.addTo(type, storedGuards::get);
+        return InitialisationGuards.addTo(type, guardedDiskCache::get);
     }
 
     /// @return null if there is none
     URL resource(String name) {
-        var place = outside(() -> files.findResource(name));
-        return place == null ? null : seen.apply(place);
+        var place = runOutsideProgram(() -> resourceLoader.findResource(name));
+        return place == null ? null : toVisibleUrl.apply(place);
     }
 
     /// All files of this name, in the order of the class path.
     List<URL> resources(String name) {
-        return outside(
+        return runOutsideProgram(
                         () -> {
                             try {
-                                return List.copyOf(Collections.list(files.findResources(name)));
+                                return List.copyOf(
+                                        Collections.list(resourceLoader.findResources(name)));
                             } catch (IOException e) {
                                 throw new UncheckedIOException(e);
                             }
                         })
                 .stream()
-                .map(seen)
+                .map(toVisibleUrl)
                 .toList();
     }
 }

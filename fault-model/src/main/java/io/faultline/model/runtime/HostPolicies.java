@@ -38,7 +38,7 @@ public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
             RestartOn restartOn) {
 
         private static final Policy NONE =
-                new Policy(CpuSettings.FREE, Optional.empty(), List.of(), RestartOn.EXIT);
+                new Policy(CpuSettings.ZERO_COST, Optional.empty(), List.of(), RestartOn.EXIT);
     }
 
     @Override

@@ -43,18 +43,18 @@ abstract class HostedProcess extends Guest {
     /// stop`.
     static final long STOP_TIMEOUT = 10_000_000_000L;
 
-    private static final int KILLED = 137;
+    private static final int KILLED_EXIT_CODE = 137;
 
     private final NetworkStack network;
-    private final OutputObserver printed = new OutputObserver();
+    private final OutputObserver output = new OutputObserver();
     private final HostDisks disks;
     private final StartDate startDate;
     private final Lifetime lifetime;
     private ProgramDisk disk;
-    private int starts;
+    private int startCount;
 
     /// The trace entry of the latest start.
-    private Trace.Entry started;
+    private Trace.Entry lastStartEntry;
 
     /// Whether it was asked to terminate and has not been restarted yet.
     private boolean isTerminated;
@@ -67,7 +67,7 @@ abstract class HostedProcess extends Guest {
     private int stepsDone;
 
     /// The other replicas that wait for these steps.
-    private final Set<HostedProcess> waiting = new LinkedHashSet<>();
+    private final Set<HostedProcess> waitingReplicas = new LinkedHashSet<>();
 
     /// The hosts that wait for this one to start, to become healthy or to complete.
     private final Set<HostedProcess> dependents = new LinkedHashSet<>();
@@ -98,21 +98,22 @@ abstract class HostedProcess extends Guest {
 
         @Override
         public void restart(String reason, Duration delay) {
-            HostedProcess.this.stopUnhealthy(starts, reason, delay);
+            HostedProcess.this.stopUnhealthy(startCount, reason, delay);
         }
     }
 
     /// The settings that do not depend on the kind of program, as in [ProcessSpec].
     ///
-    /// @param steps how many commands the first replica runs before any replica starts the program
+    /// @param stepCount how many commands the first replica runs before any replica starts the
+    ///   program
     record Lifetime(
             NodeId node,
             Optional<Path> folder,
             FileSystemModel fileSystem,
-            Duration starts,
+            Duration startTime,
             Optional<Duration> restartAfter,
             NodeId firstReplica,
-            int steps) {}
+            int stepCount) {}
 
     HostedProcess(String name, World world, Lifetime lifetime) {
         super(name, world.node(lifetime.node));
@@ -122,7 +123,7 @@ abstract class HostedProcess extends Guest {
         this.disks = HostDisks.of(world);
         this.startDate = StartDate.of(world);
         lifetime.folder.ifPresent(root -> disks.add(lifetime.node.name(), root));
-        disks.use(lifetime.node.name(), lifetime.fileSystem);
+        disks.setModel(lifetime.node.name(), lifetime.fileSystem);
     }
 
     /// Starts the program, or one of the steps that precede it.
@@ -149,8 +150,8 @@ abstract class HostedProcess extends Guest {
         return network;
     }
 
-    OutputObserver printed() {
-        return printed;
+    OutputObserver output() {
+        return output;
     }
 
     private static Trace.Entry observe(ProgramObserved what) {
@@ -166,7 +167,7 @@ abstract class HostedProcess extends Guest {
 
     /// The steps count as done, until the host is wiped.
     void skipSteps() {
-        stepsDone = lifetime.steps;
+        stepsDone = lifetime.stepCount;
     }
 
     boolean isAskedToStop() {
@@ -179,7 +180,7 @@ abstract class HostedProcess extends Guest {
 
     /// Attaches a value to the latest start, in place of any earlier one.
     void annotateStart(Object value) {
-        annotate(started, value);
+        annotate(lastStartEntry, value);
     }
 
     RequestLog requests() {
@@ -201,11 +202,11 @@ abstract class HostedProcess extends Guest {
     }
 
     void scheduleFirstStart() {
-        startIn(untilFirstStart());
+        startIn(nanosUntilFirstStart());
     }
 
-    private long untilFirstStart() {
-        return Math.max(0, lifetime.starts.toNanos() - Kronos.currentTime());
+    private long nanosUntilFirstStart() {
+        return Math.max(0, lifetime.startTime.toNanos() - Kronos.currentTime());
     }
 
     @NonEvent
@@ -219,16 +220,16 @@ abstract class HostedProcess extends Guest {
         if (!host().isUp() || host().incarnation() != incarnation || !isAtRest() || hasCompleted) {
             return;
         }
-        if (starts == 0 && (awaitsFirstReplica() || awaitsDependency())) {
+        if (startCount == 0 && (awaitsFirstReplica() || awaitsDependency())) {
             return;
         }
-        if (starts == 0) {
+        if (startCount == 0) {
             applyPolicy();
         }
         if (disk == null && lifetime.folder.isPresent()) {
             disk = new ProgramDisk(this, lifetime.folder.orElseThrow(), disks);
         }
-        started = observe(new ProgramStarted(++starts));
+        lastStartEntry = observe(new ProgramStarted(++startCount));
         launchNext();
     }
 
@@ -255,7 +256,7 @@ abstract class HostedProcess extends Guest {
             prober.ifPresent(HealthProber::start);
             releaseDependents();
         }
-        launch(starts, step);
+        launch(startCount, step);
     }
 
     @NonEvent
@@ -282,13 +283,15 @@ abstract class HostedProcess extends Guest {
 
     @NonEvent
     private void releaseDependents() {
-        dependents.stream().filter(it -> it.starts == 0).forEach(HostedProcess::scheduleFirstStart);
+        dependents.stream()
+                .filter(it -> it.startCount == 0)
+                .forEach(HostedProcess::scheduleFirstStart);
         dependents.clear();
     }
 
     /// Stops a program whose health check has failed. A paused one stops when it resumes.
     public void stopUnhealthy(int start, String reason, Duration delay) {
-        if (start == starts && !isAtRest() && !isStopping()) {
+        if (start == startCount && !isAtRest() && !isStopping()) {
             pendingRestart = Optional.of(new PendingRestart(reason, delay));
             terminate();
             Kronos.after(STOP_TIMEOUT, Turn.TIMER.ofNobody(), () -> this.killUnhealthy(start));
@@ -296,9 +299,9 @@ abstract class HostedProcess extends Guest {
     }
 
     public void killUnhealthy(int start) {
-        if (start == starts && !isAtRest()) {
+        if (start == startCount && !isAtRest()) {
             kill();
-            exited(KILLED);
+            onExit(KILLED_EXIT_CODE);
         }
     }
 
@@ -313,14 +316,14 @@ abstract class HostedProcess extends Guest {
 
     @NonEvent
     private OptionalInt nextStep() {
-        return stepsDone < lifetime.steps && lifetime.node.equals(lifetime.firstReplica)
+        return stepsDone < lifetime.stepCount && lifetime.node.equals(lifetime.firstReplica)
                 ? OptionalInt.of(stepsDone)
                 : OptionalInt.empty();
     }
 
     @NonEvent
     private boolean awaitsFirstReplica() {
-        if (lifetime.steps == 0) {
+        if (lifetime.stepCount == 0) {
             return false;
         }
         var first =
@@ -328,13 +331,13 @@ abstract class HostedProcess extends Guest {
                         .residents(HostedProcess.class)
                         .filter(it -> it != this && it.nextStep().isPresent())
                         .findFirst();
-        first.ifPresent(it -> it.waiting.add(this));
+        first.ifPresent(it -> it.waitingReplicas.add(this));
         return first.isPresent();
     }
 
     /// Continues after a step, unless a fault has ended the process since.
     public void stepSucceeded(int start, int incarnation) {
-        if (starts == start && host().isUp() && host().incarnation() == incarnation) {
+        if (startCount == start && host().isUp() && host().incarnation() == incarnation) {
             launchNext();
         }
     }
@@ -343,19 +346,19 @@ abstract class HostedProcess extends Guest {
     private void completeStep() {
         stepsDone++;
         if (nextStep().isEmpty()) {
-            waiting.forEach(HostedProcess::scheduleFirstStart);
-            waiting.clear();
+            waitingReplicas.forEach(HostedProcess::scheduleFirstStart);
+            waitingReplicas.clear();
         }
-        int start = starts;
+        int start = startCount;
         int incarnation = host().incarnation();
         Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> this.stepSucceeded(start, incarnation));
     }
 
     /// Handles an exit of the program that was not caused by a kill.
-    void exited(int code) {
+    void onExit(int code) {
         var unhealthy = pendingRestart;
         releaseResources();
-        printed.end();
+        output.end();
         // A step that has handled SIGTERM may exit with 0 before its work is done.
         if (code == 0 && nextStep().isPresent() && !isTerminated && !host().isLeaving()) {
             completeStep();
@@ -413,9 +416,9 @@ abstract class HostedProcess extends Guest {
         }
         kill();
         releaseResources();
-        printed.end();
+        output.end();
         if (disk != null && host().hasStopped()) {
-            disk.store();
+            disk.shutDownCleanly();
         } else if (disk != null && !host().hasPower()) {
             disk.powerOff();
         }
@@ -435,7 +438,7 @@ abstract class HostedProcess extends Guest {
     public void nodeWiped() {
         stepsDone = 0;
         if (disk != null) {
-            disk.renew();
+            disk.wipe();
         }
     }
 
@@ -449,6 +452,6 @@ abstract class HostedProcess extends Guest {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        startIn(untilFirstStart());
+        startIn(nanosUntilFirstStart());
     }
 }

@@ -26,13 +26,13 @@ import java.util.function.IntConsumer;
 class JavaProcess extends HostedProcess implements Upgradable {
 
     /// The interval between checks for stalled threads, in nanoseconds.
-    private static final long PERIOD = 10_000_000_000L;
+    private static final long CHECK_PERIOD_NANOS = 10_000_000_000L;
 
     private ProcessSpec command;
     private GuestJvm jvm;
 
-    private Set<String> stuck = Set.of();
-    private boolean hangs;
+    private Set<String> stalledThreads = Set.of();
+    private boolean isHung;
 
     JavaProcess(String name, World world, ProcessSpec command) {
         super(
@@ -65,20 +65,20 @@ class JavaProcess extends HostedProcess implements Upgradable {
 
     @Override
     void launch(int start, OptionalInt step) {
-        hangs = false;
+        isHung = false;
         if (disk() != null) {
             disk().showApplication(command.launch().directories());
         }
         var next =
                 step.isPresent()
-                        ? command.of(command.before().steps().get(step.getAsInt()))
+                        ? command.forStep(command.before().steps().get(step.getAsInt()))
                         : command;
         var launch = new ProcessLaunch(next.launch(), next.node().name(), startDate());
         var loader = LoaderPool.loader(next, launch);
         jvm =
                 LoaderPool.start(
                         new NodePlatform(
-                                this, next, network(), disk(), printed()::add, this::ended),
+                                this, next, network(), disk(), output()::add, this::onEnded),
                         loader,
                         () -> main(next, loader, launch));
         lookLater(jvm);
@@ -86,12 +86,12 @@ class JavaProcess extends HostedProcess implements Upgradable {
 
     @NonEvent
     private void lookLater(GuestJvm jvm) {
-        Kronos.after(PERIOD, Turn.SAMPLING.ofNobody(), () -> this.look(jvm));
+        Kronos.after(CHECK_PERIOD_NANOS, Turn.SAMPLING.ofNobody(), () -> this.look(jvm));
     }
 
     /// Records the stalled threads of a process, if it is still running.
     public void look(GuestJvm jvm) {
-        if (!jvm.isOver()) {
+        if (!jvm.hasTerminated()) {
             var found = host().isPaused() ? new TreeMap<String, String>() : jvm.stuckThreads();
             observeStuck(found);
             observeWaits();
@@ -109,9 +109,9 @@ class JavaProcess extends HostedProcess implements Upgradable {
     @NonEvent
     private void observeWaits() {
         jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
-        if (!hangs) {
-            var hang = jvm.hang();
-            hangs = hang.isPresent();
+        if (!isHung) {
+            var hang = jvm.describeHang();
+            isHung = hang.isPresent();
             hang.ifPresent(why -> Kronos.observe(new ProgramHung(why)));
         }
     }
@@ -127,21 +127,21 @@ class JavaProcess extends HostedProcess implements Upgradable {
 
     @NonEvent
     private void observeStuck(SortedMap<String, String> found) {
-        stuck.stream()
+        stalledThreads.stream()
                 .filter(thread -> !found.containsKey(thread))
                 .forEach(thread -> Kronos.observe(new ThreadFreed(thread)));
         found.forEach((thread, why) -> {
-            if (!stuck.contains(thread)) {
+            if (!stalledThreads.contains(thread)) {
                 Kronos.observe(new ThreadStuck(thread, why));
             }
         });
-        stuck = found.keySet();
+        stalledThreads = found.keySet();
     }
 
-    private void ended(int code) {
+    private void onEnded(int code) {
         jvm.newDeadlocks().forEach(cycle -> Kronos.observe(observation(cycle)));
         jvm.kill(); // Nothing of it is left.
-        exited(code);
+        onExit(code);
     }
 
     private static void main(ProcessSpec command, ProgramLoader loader, ProcessLaunch launch) {
@@ -170,7 +170,7 @@ class JavaProcess extends HostedProcess implements Upgradable {
     @Override
     @NonEvent
     public boolean isAtRest() {
-        return jvm == null || jvm.isOver();
+        return jvm == null || jvm.hasTerminated();
     }
 
     @Override

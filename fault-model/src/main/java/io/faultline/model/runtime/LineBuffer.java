@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 final class LineBuffer {
 
     /// Output without a line break is passed on once this many bytes of it have accumulated.
-    static final int LONGEST = 16 << 20;
+    static final int MAX_LINE_BYTES = 16 << 20;
 
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private final Consumer<String> lines;
@@ -27,7 +27,7 @@ final class LineBuffer {
             }
         }
         pending.write(bytes, from, bytes.length - from);
-        if (pending.size() >= LONGEST) {
+        if (pending.size() >= MAX_LINE_BYTES) {
             emit();
         }
     }

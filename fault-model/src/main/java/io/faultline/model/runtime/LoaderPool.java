@@ -21,16 +21,16 @@ import java.util.function.Supplier;
 public final class LoaderPool {
 
     /// The runs after which a program that none of them has started is forgotten.
-    private static final int IDLE_RUNS = 8;
+    private static final int MAX_IDLE_RUNS = 8;
 
     private static final Map<Key, LoaderSlot> SLOTS = new LinkedHashMap<>();
 
     private static int run;
     private static int firstOfSeries;
-    private static boolean isOpen;
-    private static boolean isInvalid;
+    private static boolean isReuseEnabled;
+    private static boolean isRunInvalid;
     private static int reuses;
-    private static int repetitions;
+    private static int repeatedRuns;
 
     /// What must be equal for two processes to use the same loader. With the host in it, no two of
     /// them are alive at once.
@@ -58,25 +58,25 @@ public final class LoaderPool {
     @SuppressWarnings("PMD.UnusedAssignment") // The simulation reads `isOpen`.
     public static <T> Optional<T> run(Supplier<T> simulation, Predicate<T> hasStopped) {
         run++;
-        isInvalid = false;
-        isOpen = !Boolean.getBoolean(GuestJvm.DEBUG_PROPERTY);
+        isRunInvalid = false;
+        isReuseEnabled = !Boolean.getBoolean(GuestJvm.DEBUG_PROPERTY);
         T result;
         try {
             result = simulation.get();
         } catch (RuntimeException | Error e) {
-            if (isInvalid) {
+            if (isRunInvalid) {
                 return Optional.empty();
             }
             throw e;
         } finally {
-            isOpen = false;
+            isReuseEnabled = false;
         }
-        if (isInvalid) {
+        if (isRunInvalid) {
             if (!hasStopped.test(result)) {
                 return Optional.empty();
             }
             endProcesses();
-            repetitions++;
+            repeatedRuns++;
             result = simulation.get();
         }
         if (hasStopped.test(result)) {
@@ -90,14 +90,14 @@ public final class LoaderPool {
 
     private static void endProcesses() {
         SLOTS.values().forEach(LoaderSlot::reclaim);
-        SLOTS.values().removeIf(slot -> slot.lastRun() < run - IDLE_RUNS);
+        SLOTS.values().removeIf(slot -> slot.lastRun() < run - MAX_IDLE_RUNS);
         GuestJvm.endAll();
     }
 
     /// Returns the loader for a new process, which [#start] must start next.
     static ProgramLoader loader(ProcessSpec command, Launch launch) {
         var fresh = new ProgramLoader(command, launch);
-        if (!isOpen || isInvalid || launch.agents() != null) {
+        if (!isReuseEnabled || isRunInvalid || launch.agents() != null) {
             return fresh;
         }
         var key =
@@ -118,15 +118,15 @@ public final class LoaderPool {
     static GuestJvm start(Platform platform, ProgramLoader loader, Runnable main) {
         var jvm = GuestJvm.start(platform, loader, main);
         if (loader.reuse() != null) {
-            loader.reuse().usedBy(jvm);
+            loader.reuse().setProcess(jvm);
         }
         return jvm;
     }
 
     /// Stops all programs, so that the run ends quickly and can be repeated.
     static void invalidateRun() {
-        if (isOpen) {
-            isInvalid = true;
+        if (isReuseEnabled) {
+            isRunInvalid = true;
             GuestJvm.freezeAll();
         }
     }
@@ -137,7 +137,7 @@ public final class LoaderPool {
     }
 
     /// How many runs have been repeated.
-    static int repetitions() {
-        return repetitions;
+    static int repeatedRuns() {
+        return repeatedRuns;
     }
 }

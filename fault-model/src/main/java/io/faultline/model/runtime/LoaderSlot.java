@@ -5,21 +5,21 @@ package io.faultline.model.runtime;
 final class LoaderSlot {
 
     /// The successful reuses after which earlier setbacks no longer count.
-    private static final int RECOVERY = 16;
+    private static final int SUCCESSES_TO_RESET_BACKOFF = 16;
 
-    private static final int MOST_SETBACKS = 10;
+    private static final int MAX_SETBACKS = 10;
 
     private ProgramLoader loader;
     private int lastRun;
 
     /// The first run in which the program gets guarded classes.
-    private int guardedFrom;
+    private int firstGuardedRun;
 
     private int setbacks;
     private int successes;
 
-    LoaderSlot(int guardedFrom) {
-        this.guardedFrom = guardedFrom;
+    LoaderSlot(int firstGuardedRun) {
+        this.firstGuardedRun = firstGuardedRun;
     }
 
     int lastRun() {
@@ -35,12 +35,12 @@ final class LoaderSlot {
         reclaim();
         if (loader != null && loader.isEquivalentTo(fresh)) {
             loader.relaunch(fresh.launch());
-            if (++successes >= RECOVERY) {
+            if (++successes >= SUCCESSES_TO_RESET_BACKOFF) {
                 setbacks = 0;
             }
         } else {
             loader = fresh;
-            loader.track(new LoaderUse(this, fresh.classes(), run >= guardedFrom));
+            loader.track(new LoaderUse(this, fresh.classes(), run >= firstGuardedRun));
         }
         return loader;
     }
@@ -53,14 +53,14 @@ final class LoaderSlot {
     }
 
     /// Suspends reuse, each time for four times as many runs.
-    void setBack() {
-        guardedFrom = Math.max(guardedFrom, lastRun + (1 << 2 * setbacks));
-        setbacks = Math.min(setbacks + 1, MOST_SETBACKS);
+    void backOff() {
+        firstGuardedRun = Math.max(firstGuardedRun, lastRun + (1 << 2 * setbacks));
+        setbacks = Math.min(setbacks + 1, MAX_SETBACKS);
         successes = 0;
     }
 
     /// Ends reuse for this program.
-    void giveUp() {
-        guardedFrom = Integer.MAX_VALUE;
+    void disableReuse() {
+        firstGuardedRun = Integer.MAX_VALUE;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class LoaderUse implements ClassReuse {
 
     /// Missing names accumulate if each process asks for new ones.
-    private static final int MOST_MISSES = 10_000;
+    private static final int MAX_MISSES = 10_000;
 
     private final LoaderSlot slot;
     private final ClassCache classes;
@@ -34,8 +34,8 @@ final class LoaderUse implements ClassReuse {
     private GuestJvm process;
 
     private boolean isRetired;
-    private int ownClasses;
-    private int otherClasses;
+    private int ownClassCount;
+    private int otherLoaderClassCount;
 
     LoaderUse(LoaderSlot slot, ClassCache classes, boolean isGuarded) {
         this.slot = slot;
@@ -43,29 +43,29 @@ final class LoaderUse implements ClassReuse {
         this.isGuarded = isGuarded;
     }
 
-    void usedBy(GuestJvm jvm) {
+    void setProcess(GuestJvm jvm) {
         process = jvm;
     }
 
     boolean isInUse() {
-        return process != null && !process.isOver();
+        return process != null && !process.hasTerminated();
     }
 
     /// The loader has searched its class path.
     ///
     /// @param type the class that it is about to define; null if there is none
-    void looksUp(String name, ClassCache.Changed type) {
+    void recordLookup(String name, ClassCache.Changed type) {
         if (type == null) {
             misses.put(name, misses.getOrDefault(name, 0) + 1);
             return;
         }
-        ownClasses++;
+        ownClassCount++;
         type.file().ifPresent(files::add);
     }
 
     /// A loader of the program is about to define a class.
-    void loadsElsewhere() {
-        otherClasses++;
+    void recordOtherLoaderClass() {
+        otherLoaderClassCount++;
     }
 
     boolean isCurrent() {
@@ -80,20 +80,20 @@ final class LoaderUse implements ClassReuse {
             return true;
         }
         process = null;
-        if (otherClasses > ownClasses) {
-            slot.giveUp(); // Those classes would pay for guards, but are redefined each time.
+        if (otherLoaderClassCount > ownClassCount) {
+            slot.disableReuse(); // Those classes would pay for guards, but are redefined each time.
             return false;
         }
-        otherClasses = 0;
+        otherLoaderClassCount = 0;
         misses.forEach((name, count) -> earlierMisses.merge(name, count, Math::max));
         misses.clear();
-        return isGuarded && !isRetired && earlierMisses.size() < MOST_MISSES && ended.resetLoader();
+        return isGuarded && !isRetired && earlierMisses.size() < MAX_MISSES && ended.resetLoader();
     }
 
     /// Code generators ask for a class before they define it, so that much is expected again. A
     /// remembered failure does not reach the loader, and shows as a lower count.
     @Override
-    public void defines(String name, boolean isAgain) {
+    public void onClassDefinition(String name, boolean isAgain) {
         int expected = isAgain ? misses.getOrDefault(name, 0) : 0;
         if (earlierMisses.getOrDefault(name, 0) > expected) {
             invalidateRun();
@@ -111,7 +111,7 @@ final class LoaderUse implements ClassReuse {
     }
 
     @Override
-    public Optional<byte[]> onClassPath(String name) {
+    public Optional<byte[]> findOnClassPath(String name) {
         return Optional.ofNullable(classes.find(name)).map(ClassCache.Changed::bytes);
     }
 
@@ -119,7 +119,7 @@ final class LoaderUse implements ClassReuse {
     public void retire() {
         if (!isRetired) {
             isRetired = true;
-            slot.setBack();
+            slot.backOff();
         }
     }
 
@@ -130,8 +130,8 @@ final class LoaderUse implements ClassReuse {
     }
 
     @Override
-    public void loadsNativeCode() {
-        slot.giveUp();
+    public void onNativeLibraryLoad() {
+        slot.disableReuse();
         if (isGuarded) {
             invalidateRun();
         }

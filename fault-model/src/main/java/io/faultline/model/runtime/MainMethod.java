@@ -48,7 +48,7 @@ record MainMethod(Method method) {
                     object,
                     method.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments});
         } catch (InvocationTargetException e) {
-            throw MainMethod.<RuntimeException>undeclared(e.getCause());
+            throw MainMethod.<RuntimeException>sneakyThrow(e.getCause());
         }
     }
 
@@ -58,7 +58,7 @@ record MainMethod(Method method) {
     }
 
     @SuppressWarnings("unchecked")
-    private static <T extends Throwable> T undeclared(Throwable thrown) throws T {
+    private static <T extends Throwable> T sneakyThrow(Throwable thrown) throws T {
         throw (T) thrown;
     }
 }

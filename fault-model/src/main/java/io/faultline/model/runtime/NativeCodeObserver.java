@@ -19,28 +19,28 @@ public record NativeCodeObserver(ProcessSpec program) implements NativeCode {
 
     /// Whether this JVM should make no more runs. A killed process leaves behind the memory that
     /// its JNI libraries allocated, and any thread that was waiting inside one.
-    public static boolean isJvmSpent() {
+    public static boolean shouldReplaceJvm() {
         return LOADS.get() >= MAX_LOADS;
     }
 
     @Override
-    public List<String> libraries() {
+    public List<String> allowedLibraries() {
         return program.nativeLibraries();
     }
 
     @Override
     public StatLayout statLayout() {
-        return Abi.ofThisJvm().map(it -> it.conventions().stat()).orElse(StatLayout.GENERIC);
+        return Abi.ofThisJvm().map(it -> it.conventions().statLayout()).orElse(StatLayout.GENERIC);
     }
 
     @Override
-    public void loaded(String library) {
+    public void recordLibraryLoad(String library) {
         LOADS.incrementAndGet();
         Kronos.observe(new NativeCodeUsed(library, false));
     }
 
     @Override
-    public void simulated(String function) {
+    public void recordSimulatedCall(String function) {
         Kronos.observe(new NativeCodeUsed(function, true));
     }
 }

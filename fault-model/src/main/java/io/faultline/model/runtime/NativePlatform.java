@@ -115,22 +115,22 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public long takeOwedWork() {
-        return process.processors().takeOwed();
+    public long takePendingWork() {
+        return process.processors().takeOwedNanos();
     }
 
     @Override
-    public Runnable compute(long nanos, Runnable step) {
+    public Runnable scheduleAfterWork(long nanos, Runnable step) {
         return process.processors().run(nanos, () -> schedule(0, step));
     }
 
     @Override
-    public void measured(long nanos) {
-        process.processors().measured(nanos);
+    public void reportCpuTime(long nanos) {
+        process.processors().recordRealCpuTime(nanos);
     }
 
     @Override
-    public void onTracer(Runnable task) {
+    public void runOnTracer(Runnable task) {
         tracer.run(task);
     }
 
@@ -151,7 +151,7 @@ final class NativePlatform implements SimulatedHost {
 
     @Override
     public void print(byte[] text, boolean isError) {
-        process.printed().add(text, isError);
+        process.output().add(text, isError);
     }
 
     @Override
@@ -160,8 +160,8 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public ProcessObserver executed(String name, Path file) {
-        return process.executed(name, file);
+    public ProcessObserver onExecute(String name, Path file) {
+        return process.newProcessObserver(name, file);
     }
 
     @Override
@@ -170,22 +170,22 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public void returned(TracedCall call) {
+    public void onCallReturned(TracedCall call) {
         Kronos.observe(
                 new SystemCallReturned(
-                        call.thread(), call.name(), call.arguments(), call.result()));
+                        call.threadId(), call.name(), call.arguments(), call.result()));
     }
 
     @Override
-    public void idle() {
-        process.idle();
+    public void onIdle() {
+        process.onIdle();
     }
 
     @Override
-    public void refused(Feature feature) {
+    public void reportUnsupported(Feature feature) {
         Kronos.observe(
                 feature.support().level() == Support.Level.OPTIONAL
-                                || process.mayLack(feature.name())
+                                || process.allowsUnsupported(feature.name())
                         ? new FeatureRefused(feature.name())
                         : new UnsupportedFeature(
                                 "needs %1$s, which Faultline does not simulate; if it works without, set programs.allowUnsupported: [%1$s]"
@@ -199,7 +199,7 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public void exited(int code) {
-        process.exited(code);
+    public void onExit(int code) {
+        process.onExit(code);
     }
 }

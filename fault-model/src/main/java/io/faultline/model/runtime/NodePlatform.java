@@ -39,73 +39,75 @@ public final class NodePlatform implements Platform {
 
     private final Guest guest;
     private final ProcessSpec command;
-    private final BiConsumer<byte[], Boolean> printed;
-    private final IntConsumer ended;
+    private final BiConsumer<byte[], Boolean> onOutput;
+    private final IntConsumer onExit;
     private final Sockets sockets;
     private final ProgramDisk disk;
-    private final HostFileSystem folder;
+    private final HostFileSystem fileSystem;
     private final ThreadWakeups wakeups;
     private final Optional<Processors> processors;
     private final long nanoTimeOrigin;
     private final long startDate;
 
-    private final RandomStream chance;
-    private final RandomStream order;
-    private final LineBuffer sdk =
+    private final RandomStream randomLong;
+    private final RandomStream schedulingRandom;
+    private final LineBuffer sdkOutput =
             new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)));
 
     /// The trace index of the line that the latest write completed.
-    private int lastLine = Integer.MAX_VALUE;
+    private int lastLineIndex = Integer.MAX_VALUE;
 
     private boolean isStarting = true;
 
     /// Creates a platform without a simulated disk.
     ///
     /// @param sockets the node's network stack
-    /// @param printed receives the program's output, and whether it went to standard error
-    /// @param ended receives the exit code when the program exits
+    /// @param onOutput receives the program's output, and whether it went to standard error
+    /// @param onExit receives the exit code when the program exits
     public NodePlatform(
             Guest guest,
             ProcessSpec command,
             NetworkStack sockets,
-            BiConsumer<byte[], Boolean> printed,
-            IntConsumer ended) {
-        this(guest, command, sockets, null, printed, ended);
+            BiConsumer<byte[], Boolean> onOutput,
+            IntConsumer onExit) {
+        this(guest, command, sockets, null, onOutput, onExit);
     }
 
     /// @param sockets the node's network stack
     /// @param disk the program's simulated disk; null if it has none
-    /// @param printed receives the program's output, and whether it went to standard error
-    /// @param ended receives the exit code when the program exits
+    /// @param onOutput receives the program's output, and whether it went to standard error
+    /// @param onExit receives the exit code when the program exits
     NodePlatform(
             Guest guest,
             ProcessSpec command,
             NetworkStack sockets,
             ProgramDisk disk,
-            BiConsumer<byte[], Boolean> printed,
-            IntConsumer ended) {
+            BiConsumer<byte[], Boolean> onOutput,
+            IntConsumer onExit) {
         this.guest = guest;
         this.command = command;
         this.sockets = sockets;
-        this.printed = printed;
-        this.ended = ended;
+        this.onOutput = onOutput;
+        this.onExit = onExit;
         this.disk = disk;
 
         this.nanoTimeOrigin = guest.host().nanoTimeOrigin();
         this.startDate =
-                guest instanceof JavaProcess process ? process.startDate().epochNanos() : BEGINNING;
+                guest instanceof JavaProcess process
+                        ? process.startDate().epochNanos()
+                        : DEFAULT_START_EPOCH_NANOS;
 
-        this.folder =
+        this.fileSystem =
                 disk != null
-                        ? disk.folder(
+                        ? disk.fileSystemView(
                                 command.classPath(),
                                 ResolverFiles.generate(sockets, command.folder().orElseThrow()))
                         : command.folder()
                                 .map(root ->
                                         new RootDirectory(root.toString(), command.classPath()))
                                 .orElse(null);
-        this.chance = Kronos.random("program/" + guest);
-        this.order = Kronos.random("threads/" + guest);
+        this.randomLong = Kronos.random("program/" + guest);
+        this.schedulingRandom = Kronos.random("threads/" + guest);
         // A library adapter is slowed per task instead of per step.
         this.processors =
                 guest instanceof JavaProcess process
@@ -114,7 +116,7 @@ public final class NodePlatform implements Platform {
         this.wakeups =
                 new ThreadWakeups(
                         guest.host(),
-                        order,
+                        schedulingRandom,
                         command.stepTime().toNanos(),
                         processors.filter(_ -> disk != null));
     }
@@ -144,7 +146,9 @@ public final class NodePlatform implements Platform {
             long began = System.nanoTime();
             step.run();
             if (processors.isPresent()) {
-                processors.get().measured(StepClock.processorTime(System.nanoTime() - began));
+                processors
+                        .get()
+                        .recordRealCpuTime(StepClock.processorTime(System.nanoTime() - began));
             }
         }
 
@@ -160,7 +164,7 @@ public final class NodePlatform implements Platform {
             }
             watchdog = watchdog == null ? new StepWatchdog() : watchdog;
             return watchdog.sample(carrier)
-                    .map(step::obstacle)
+                    .map(step::explainStall)
                     .map(why -> new UnsupportedInSimulation(guest + " makes no progress: " + why));
         }
 
@@ -190,29 +194,29 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public long chance() {
-        return chance.nextLong();
+    public long randomLong() {
+        return randomLong.nextLong();
     }
 
     @Override
-    public void work(long nanos) {
+    public void chargeCpuTime(long nanos) {
         Kronos.sleep(nanos);
     }
 
     @Override
-    public void ready(Step step) {
-        long startCost = isStarting ? takeOwedWork() : 0;
+    public void scheduleRunnable(Step step) {
+        long startCost = isStarting ? takePendingCpuTime() : 0;
         isStarting = false;
         if (startCost > 0) {
-            compute(startCost, () -> ready(step));
+            compute(startCost, () -> scheduleRunnable(step));
         } else {
             wakeups.schedule(0, () -> post(step));
         }
     }
 
     @Override
-    public long takeOwedWork() {
-        return processors.isPresent() ? processors.get().takeOwed() : 0;
+    public long takePendingCpuTime() {
+        return processors.isPresent() ? processors.get().takeOwedNanos() : 0;
     }
 
     @Override
@@ -230,17 +234,18 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public int stepsUntilInterruption() {
+    public int pointsUntilPreemption() {
         return command.preemptEvery() == 0
                 ? -1
                 : (int)
                         Math.min(
                                 Integer.MAX_VALUE,
-                                -StrictMath.log(1 - order.nextUniform()) * command.preemptEvery());
+                                -StrictMath.log(1 - schedulingRandom.nextUniform())
+                                        * command.preemptEvery());
     }
 
     @Override
-    public Stay stay() {
+    public Stay beginPinnedWait() {
         var wait = Simulation.current("a program").suspensionOnThread("its permit to go on");
         return new Stay() {
             @Override
@@ -299,22 +304,22 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public HostFileSystem folder() {
-        return folder;
+    public HostFileSystem fileSystem() {
+        return fileSystem;
     }
 
     @Override
     public void print(byte[] text, boolean isError) {
-        lastLine = trace().size();
-        observing(() -> printed.accept(text, isError));
+        lastLineIndex = trace().size();
+        runObservation(() -> onOutput.accept(text, isError));
     }
 
     @Override
     public void report(GuestReport report) {
         if (report instanceof GuestReport.OfAttempt attempt && guest instanceof JavaProcess it) {
             it.requests().add(hostName(), attempt);
-        } else if (lastLine < trace().size()) {
-            new Annotation<>(trace().get(lastLine), report).addTo(trace());
+        } else if (lastLineIndex < trace().size()) {
+            new Annotation<>(trace().get(lastLineIndex), report).addTo(trace());
         }
     }
 
@@ -323,13 +328,14 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public void sdkOutput(byte[] text) {
-        observing(() -> sdk.add(text));
+    public void writeSdkOutput(byte[] text) {
+        runObservation(() -> sdkOutput.add(text));
     }
 
     @Override
-    public void failed(String thread, String exception, String stack, boolean isAssertion) {
-        observing(() ->
+    public void onThreadFailure(
+            String thread, String exception, String stack, boolean isAssertion) {
+        runObservation(() ->
                 Kronos.observe(
                         isAssertion
                                 ? new AssertionFailed(thread, exception, stack)
@@ -337,13 +343,13 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public void wokeSpuriously(String thread, String location) {
-        observing(() -> Kronos.observe(new SpuriousWakeup(thread, location)));
+    public void onSpuriousWakeUp(String thread, String location) {
+        runObservation(() -> Kronos.observe(new SpuriousWakeup(thread, location)));
     }
 
     /// Listeners of the trace run inside the program's call. Their exceptions must end the run: a
     /// logging library would swallow them.
-    private void observing(Runnable observe) {
+    private void runObservation(Runnable observe) {
         try {
             observe.run();
         } catch (RuntimeException e) {
@@ -352,18 +358,18 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public void refuse(String why) {
+    public void abortRun(String why) {
         Simulation.current("a program").post(new Refused(guest, new UnsupportedInSimulation(why)));
     }
 
     @Override
-    public void needed(String reason, boolean isFatal) {
-        observing(() -> Kronos.observe(new UnsupportedFeature(reason, isFatal)));
+    public void onRefusedFeatureNeeded(String reason, boolean isFatal) {
+        runObservation(() -> Kronos.observe(new UnsupportedFeature(reason, isFatal)));
     }
 
     /// Links no call site, because that may be what is broken.
     @Override
-    public void breakDown(LinkageError error) {
+    public void abortWithInternalError(LinkageError error) {
         var failure =
                 new IllegalStateException(
                         "code of the simulator failed to link: ".concat(error.toString()), error);
@@ -392,7 +398,7 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public void ended(int status) {
-        ended.accept(status);
+    public void onExit(int status) {
+        onExit.accept(status);
     }
 }

@@ -88,7 +88,7 @@ public record ProcessSpec(
                 restartAfter,
                 0,
                 Duration.ZERO,
-                LaunchSpec.PLAIN,
+                LaunchSpec.DEFAULT,
                 List.of(),
                 FileSystemModel.LINUX,
                 Optional.empty(),
@@ -104,7 +104,7 @@ public record ProcessSpec(
     }
 
     /// The command of one of its steps.
-    ProcessSpec of(InitSteps.Step step) {
+    ProcessSpec forStep(InitSteps.Step step) {
         return RecordCopier.in(
                 this, "main", step.main().orElse(main), "arguments", step.arguments());
     }

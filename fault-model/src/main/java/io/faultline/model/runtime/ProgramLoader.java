@@ -32,16 +32,16 @@ import java.util.stream.Stream;
 /// The [LoaderPool] may reuse it, for one process at a time.
 public final class ProgramLoader extends URLClassLoader implements InstrumentingLoader {
 
-    private final ClassCache known;
+    private final ClassCache cache;
     private Launch launch;
 
-    private LoaderUse use; // null outside the pool
+    private LoaderUse usage; // null outside the pool
 
     /// Whether an agent has added a jar, which only the process itself can read.
     private boolean isExtended;
 
     /// The class of the class path that was last passed to `defineClass`.
-    private byte[] defining;
+    private byte[] classBeingDefined;
 
     static {
         registerAsParallelCapable(); // like the JDK's application class loader
@@ -56,7 +56,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
         super(hasFolder ? libraries.urls() : places, getPlatformClassLoader());
         this.launch = launch;
         boolean isInterruptible = command.preemptEvery() > 0;
-        this.known =
+        this.cache =
                 ClassCache.of(
                         places,
                         (isInterruptible ? " interruptible" : "") + (hasFolder ? " renamed" : ""),
@@ -68,18 +68,18 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
                                         (_, _) -> false),
                         command.launch().options().assertions(),
                         launch.agents() != null,
-                        hasFolder ? libraries::seen : UnaryOperator.identity());
+                        hasFolder ? libraries::toVisible : UnaryOperator.identity());
     }
 
     /// Creates the loader of a library adapter, which uses Faultline's API.
     ///
-    /// @param known the loader of the adapter. Its classes are loaded again, except for those
+    /// @param cache the loader of the adapter. Its classes are loaded again, except for those
     ///   shared with the simulator
     /// @param more an additional rewrite of call sites; returns whether it replaced the call
-    public ProgramLoader(ClassLoader known, BiPredicate<CodeBuilder, InvokeInstruction> more) {
-        super(places(known), new Common(known));
+    public ProgramLoader(ClassLoader cache, BiPredicate<CodeBuilder, InvokeInstruction> more) {
+        super(classPath(cache), new Common(cache));
         this.launch = null;
-        this.known =
+        this.cache =
                 ClassCache.of(
                         getURLs(),
                         " of an actor",
@@ -89,7 +89,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
                         UnaryOperator.identity());
     }
 
-    private static URL[] places(ClassLoader known) {
+    private static URL[] classPath(ClassLoader known) {
         var classPath =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                         .filter(place -> !place.isEmpty())
@@ -105,22 +105,22 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
 
     /// The parent loader, which supplies the classes that an adapter shares with the simulator.
     private static final class Common extends ClassLoader {
-        private static final Pattern NAMES =
+        private static final Pattern SHARED_CLASS_NAMES =
                 Pattern.compile("(io\\.faultline|org\\.(assertj|junit|opentest4j))\\..*");
 
-        private final ClassLoader known;
+        private final ClassLoader adapterLoader;
 
-        Common(ClassLoader known) {
+        Common(ClassLoader adapterLoader) {
             super(getPlatformClassLoader());
-            this.known = known;
+            this.adapterLoader = adapterLoader;
         }
 
         @Override
         protected Class<?> findClass(String name) throws ClassNotFoundException {
-            if (!NAMES.matcher(name).matches()) {
+            if (!SHARED_CLASS_NAMES.matcher(name).matches()) {
                 throw new ClassNotFoundException(name);
             }
-            return known.loadClass(name);
+            return adapterLoader.loadClass(name);
         }
     }
 
@@ -130,7 +130,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     }
 
     /// The class path.
-    public List<Path> places() {
+    public List<Path> classPath() {
         return Arrays.stream(getURLs()).map(url -> Path.of(URI.create(url.toString()))).toList();
     }
 
@@ -152,7 +152,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     /// asked, unless agents may have added to it.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!known.has(name) || launch != null && launch.agents() != null) {
+        if (!cache.has(name) || launch != null && launch.agents() != null) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -174,14 +174,14 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
         if (end > 0 && getDefinedPackage(name.substring(0, end)) == null) {
             define(name.substring(0, end), type);
         }
-        defining = type.bytes();
-        return defineClass(name, defining, 0, defining.length, type.source());
+        classBeingDefined = type.bytes();
+        return defineClass(name, classBeingDefined, 0, classBeingDefined.length, type.source());
     }
 
     private ClassCache.Changed find(String name) {
-        var type = known.find(name);
-        if (use != null) {
-            use.looksUp(name, type);
+        var type = cache.find(name);
+        if (usage != null) {
+            usage.recordLookup(name, type);
         }
         return type;
     }
@@ -197,7 +197,7 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
 
     @Override
     public URL findResource(String name) {
-        var found = known.resource(name);
+        var found = cache.resource(name);
         return found == null && isExtended ? super.findResource(name) : found;
     }
 
@@ -205,21 +205,21 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
     public Enumeration<URL> findResources(String name) throws IOException {
         return isExtended
                 ? super.findResources(name)
-                : Collections.enumeration(known.resources(name));
+                : Collections.enumeration(cache.resources(name));
     }
 
     @Override
     public byte[] apply(byte[] type) {
-        if (use != null) {
-            use.loadsElsewhere();
+        if (usage != null) {
+            usage.recordOtherLoaderClass();
         }
-        return known.changed(type);
+        return cache.instrumentCustomClass(type);
     }
 
     @Override
     @SuppressWarnings("PMD.CompareObjectsWithEquals") // An equal class may be a program's copy.
     public boolean isRewritten(byte[] type) {
-        return type == defining;
+        return type == classBeingDefined;
     }
 
     @Override
@@ -229,22 +229,22 @@ public final class ProgramLoader extends URLClassLoader implements Instrumenting
 
     @Override
     public LoaderUse reuse() {
-        return use;
+        return usage;
     }
 
     ClassCache classes() {
-        return known;
+        return cache;
     }
 
     /// Reports to the pool from now on. No class may have been loaded yet.
     void track(LoaderUse tracked) {
-        use = tracked;
+        usage = tracked;
     }
 
     /// Whether this loader still finds the same classes as a new one.
     boolean isEquivalentTo(ProgramLoader fresh) {
         return Arrays.toString(getURLs()).equals(Arrays.toString(fresh.getURLs()))
-                && use.isCurrent();
+                && usage.isCurrent();
     }
 
     /// Passes the loader to another process.

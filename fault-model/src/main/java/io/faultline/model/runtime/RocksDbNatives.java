@@ -29,12 +29,12 @@ final class RocksDbNatives {
 
     private static final ClassDesc LIBRARY =
             ClassDesc.of("io.faultline.substitute.rocksdb.RocksDbLibrary");
-    private static final MethodTypeDesc CALL =
+    private static final MethodTypeDesc CALL_METHOD_TYPE =
             MethodTypeDesc.of(CD_Object, CD_Class, CD_String, CD_Object, CD_Object.arrayType());
 
     /// Later transformations find jump targets in the stack maps. The types in them do not matter,
     /// because the classes of programs are not verified.
-    private static final ClassFile CLASSES =
+    private static final ClassFile CLASS_FILE =
             ClassFile.of(
                     ClassFile.ClassHierarchyResolverOption.of(type ->
                             ClassHierarchyInfo.ofClass(type.equals(CD_Object) ? null : CD_Object)));
@@ -55,10 +55,10 @@ final class RocksDbNatives {
     }
 
     /// The rewritten class file; classes outside `org.rocksdb` are returned unchanged.
-    static byte[] replacedIn(byte[] bytes) {
-        var type = CLASSES.parse(bytes);
+    static byte[] replaceNatives(byte[] bytes) {
+        var type = CLASS_FILE.parse(bytes);
         return type.thisClass().asInternalName().startsWith("org/rocksdb/")
-                ? CLASSES.transformClass(
+                ? CLASS_FILE.transformClass(
                         type, (to, element) -> rewrite(type.thisClass().asSymbol(), to, element))
                 : bytes;
     }
@@ -123,7 +123,7 @@ final class RocksDbNatives {
             }
             code.aastore();
         }
-        code.invokestatic(LIBRARY, "call", CALL);
+        code.invokestatic(LIBRARY, "call", CALL_METHOD_TYPE);
         var result = type.returnType();
         var kind = TypeKind.from(result);
         if (kind == TypeKind.VOID) {

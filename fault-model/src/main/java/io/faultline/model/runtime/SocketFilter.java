@@ -17,7 +17,7 @@ public interface SocketFilter extends Sockets {
     }
 
     /// No thread of the program can run until a message arrives or a timer expires.
-    void idle();
+    void onIdle();
 
     /// The program has ended.
     void close();

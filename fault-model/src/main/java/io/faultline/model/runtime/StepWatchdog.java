@@ -15,19 +15,19 @@ final class StepWatchdog {
 
     /// The processor time that a step may use without loading a class, in nanoseconds. The first
     /// sample follows up to two seconds more.
-    private static final long BUSY = 8_000_000_000L;
+    private static final long MAX_BUSY_NANOS = 8_000_000_000L;
 
     /// A blocked thread wakes now and then, but uses less than this between two samples.
-    private static final long IDLE = 1_000_000;
+    private static final long IDLE_THRESHOLD_NANOS = 1_000_000;
 
     /// The samples after which an idle thread counts as blocked, and as permanently blocked.
     private static final int BLOCKED_SAMPLES = 2;
 
     private static final int ABANDONED_SAMPLES = 10;
 
-    private long classes = -1;
+    private long loadedClassCount = -1;
     private long lastProcessorTime;
-    private long used;
+    private long usedCpuNanos;
     private int idleSamples;
 
     /// Samples a platform thread. Called every two seconds of real time.
@@ -41,9 +41,9 @@ final class StepWatchdog {
     ///   simulator's own code under the id of the program's thread
     /// @param loaded the number of classes that the JVM has loaded
     Optional<Stall> sample(long processorTime, long loaded) {
-        if (loaded != classes) {
-            classes = loaded;
-            used = 0;
+        if (loaded != loadedClassCount) {
+            loadedClassCount = loaded;
+            usedCpuNanos = 0;
             idleSamples = 0;
             lastProcessorTime = processorTime;
         } else if (processorTime < 0 || lastProcessorTime < 0) {
@@ -51,11 +51,12 @@ final class StepWatchdog {
             lastProcessorTime = Math.max(processorTime, lastProcessorTime);
             return Optional.of(Stall.ABANDONED).filter(_ -> idleSamples >= ABANDONED_SAMPLES);
         } else {
-            used += processorTime - lastProcessorTime;
-            idleSamples = processorTime - lastProcessorTime < IDLE ? idleSamples + 1 : 0;
+            usedCpuNanos += processorTime - lastProcessorTime;
+            idleSamples =
+                    processorTime - lastProcessorTime < IDLE_THRESHOLD_NANOS ? idleSamples + 1 : 0;
             lastProcessorTime = processorTime;
         }
-        if (used >= BUSY) {
+        if (usedCpuNanos >= MAX_BUSY_NANOS) {
             return Optional.of(Stall.BUSY);
         }
         return Optional.of(idleSamples >= ABANDONED_SAMPLES ? Stall.ABANDONED : Stall.BLOCKED)

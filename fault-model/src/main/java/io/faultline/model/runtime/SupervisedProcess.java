@@ -35,7 +35,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private final Path root;
 
     /// The real directory of `/dev/shm`, which is empty at each start.
-    private final Path memory;
+    private final Path sharedMemoryDirectory;
 
     private NativeLaunch launch;
     private HostFiles files;
@@ -45,10 +45,10 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private boolean tracesCalls;
 
     /// Whether it is a container in its first start. Entry points do not sync their set-up, so the
-    /// host does whenever the container listens on more [#ports] than before.
+    /// host does whenever the container listens on more [#listeningPortCount] than before.
     private boolean isSettingUp;
 
-    private int ports;
+    private int listeningPortCount;
     private Executables executables = Executables.NONE;
 
     SupervisedProcess(String name, World world, NativeSpec spec) {
@@ -67,7 +67,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         this.spec = spec;
         disks = HostDisks.of(world);
         root = Path.of(FileTree.canonical(spec.folder().toString()));
-        memory = root.resolveSibling("." + root.getFileName()).resolve("shm");
+        sharedMemoryDirectory = root.resolveSibling("." + root.getFileName()).resolve("shm");
         spec.startDate().ifPresent(startDate()::set);
         spec.setup().ifPresent(_ -> skipSteps());
     }
@@ -78,7 +78,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
             files =
                     new HostFiles(
                             root,
-                            memory,
+                            sharedMemoryDirectory,
                             launch.template(),
                             launch.first().container().map(Container::root),
                             launch.compiler());
@@ -86,7 +86,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
             spec.setup().ifPresent(this::restore);
         }
         isSettingUp = start == 1 && launch.first().container().isPresent();
-        FileTree.empty(memory);
+        FileTree.createOrClear(sharedMemoryDirectory);
         platform = new NativePlatform(this, spec.stepTime());
         filter =
                 launch.filter()
@@ -110,7 +110,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
 
     @NonEvent
     private void restore(SetupResult setup) {
-        FileTree.empty(root);
+        FileTree.createOrClear(root);
         files.restore(setup.files());
         setup.observations().forEach(Kronos::observe);
     }
@@ -124,14 +124,14 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         return filter.isPresent() ? filter.get() : network();
     }
 
-    ProcessObserver executed(String name, Path file) {
+    ProcessObserver newProcessObserver(String name, Path file) {
         return new CrashObserver(
                 name,
                 file,
                 new CrashObserver.Host() {
                     @Override
-                    public void ran(Executables more) {
-                        executables = executables.and(more);
+                    public void recordExecutables(Executables more) {
+                        executables = executables.merge(more);
                         annotateStart(executables);
                     }
 
@@ -147,15 +147,15 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         return supervisor.execute(command, exited);
     }
 
-    boolean mayLack(String feature) {
+    boolean allowsUnsupported(String feature) {
         return spec.allowedUnsupported().contains(feature);
     }
 
-    void idle() {
-        filter.ifPresent(SocketFilter::idle);
-        if (isSettingUp && network().listening().size() > ports) {
-            ports = network().listening().size();
-            disk().forceAll(_ -> {});
+    void onIdle() {
+        filter.ifPresent(SocketFilter::onIdle);
+        if (isSettingUp && network().listening().size() > listeningPortCount) {
+            listeningPortCount = network().listening().size();
+            disk().syncfs(_ -> {});
         }
     }
 
@@ -175,9 +175,9 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     }
 
     @Override
-    void exited(int code) {
+    void onExit(int code) {
         kill();
-        super.exited(code);
+        super.onExit(code);
     }
 
     @Override
@@ -198,14 +198,14 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     @Override
     @NonEvent
     public boolean isAtRest() {
-        return supervisor == null || supervisor.isOver();
+        return supervisor == null || supervisor.hasEnded();
     }
 
     @Override
     @NonEvent
     public void clockChanged() {
         if (supervisor != null) {
-            supervisor.clockChanged();
+            supervisor.onClockSet();
         }
     }
 
@@ -215,8 +215,8 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         launch = spec.versions().get(version);
         var container = launch.first().container();
         if (files != null && container.isPresent()) {
-            disk().store();
-            files.replaceImage(container.get().root(), () -> FileTree.empty(root));
+            disk().shutDownCleanly();
+            files.replaceImage(container.get().root(), () -> FileTree.createOrClear(root));
         } else if (files != null) {
             files.replaceTemplate(launch.template());
         }

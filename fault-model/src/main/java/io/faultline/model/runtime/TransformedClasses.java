@@ -35,7 +35,7 @@ public final class TransformedClasses {
 
     /// A file is rewritten once this fraction of its classes is new, because some programs generate
     /// a few different ones in every run.
-    private static final int NEW_ONE_IN = 32;
+    private static final int REWRITE_THRESHOLD_DIVISOR = 32;
 
     /// How much a file may hold of classes that its last writer did not use.
     private static final long MAX_UNUSED_BYTES = 32L << 20;
@@ -43,13 +43,13 @@ public final class TransformedClasses {
     /// How much one JVM may add. Generated classes that differ in every run would fill the heap.
     private static final long MAX_USED_BYTES = 96L << 20;
 
-    private static final Map<String, TransformedClasses> OPEN = new HashMap<>();
+    private static final Map<String, TransformedClasses> INSTANCES = new HashMap<>();
 
     private final File file;
     private final Map<Long, byte[]> unused = new HashMap<>();
     private final Map<Long, byte[]> used = new HashMap<>();
     private long usedBytes;
-    private int unsaved;
+    private int unsavedCount;
 
     /// @param file null to store nothing
     TransformedClasses(File file) {
@@ -62,32 +62,32 @@ public final class TransformedClasses {
     /// Returns the JVM option that enables the cache in a directory.
     ///
     /// @param build identifies the JDK and the code that transforms classes
-    public static String option(Path directory, String build) {
+    public static String jvmOption(Path directory, String build) {
         return "-D" + PROPERTY + "=" + directory.resolve(build);
     }
 
     /// @param variant everything that the results depend on besides the original and the build
     static synchronized TransformedClasses of(String variant) {
-        var known = OPEN.get(variant);
+        var known = INSTANCES.get(variant);
         if (known == null) {
             var prefix = System.getProperty(PROPERTY);
             var name = Long.toHexString(checksum(variant.getBytes(UTF_8)));
             known = new TransformedClasses(prefix == null ? null : new File(prefix + "-" + name));
-            OPEN.put(variant, known);
+            INSTANCES.put(variant, known);
         }
         return known;
     }
 
     /// Frees the memory of a variant, and keeps its file.
-    static synchronized void forget(String variant) {
-        OPEN.remove(variant);
+    static synchronized void unload(String variant) {
+        INSTANCES.remove(variant);
     }
 
     /// Stores what this JVM has transformed. No program may be running.
     public static void saveAll() {
         List<TransformedClasses> all;
         synchronized (TransformedClasses.class) {
-            all = List.copyOf(OPEN.values());
+            all = List.copyOf(INSTANCES.values());
         }
         all.forEach(TransformedClasses::save);
     }
@@ -119,7 +119,7 @@ public final class TransformedClasses {
         var result = unused.remove(key);
         if (result == null) {
             result = transformation.apply(original);
-            unsaved++;
+            unsavedCount++;
         }
         used.put(key, result);
         usedBytes += result.length;
@@ -163,17 +163,17 @@ public final class TransformedClasses {
     }
 
     synchronized void save() {
-        if (unsaved * NEW_ONE_IN <= used.size()) {
+        if (unsavedCount * REWRITE_THRESHOLD_DIVISOR <= used.size()) {
             return;
         }
-        unsaved = 0;
+        unsavedCount = 0;
         if (unused.values().stream().mapToLong(type -> type.length).sum() > MAX_UNUSED_BYTES) {
             unused.clear();
         }
         var directory = file.getParentFile();
         directory.mkdirs();
         try {
-            var draft = newDraft();
+            var draft = newTempFile();
             try {
                 write(draft);
                 draft.renameTo(file);
@@ -187,9 +187,9 @@ public final class TransformedClasses {
     }
 
     /// `createTempFile` would initialise the security providers.
-    private File newDraft() throws IOException {
+    private File newTempFile() throws IOException {
         var draft = new File(file + "." + System.nanoTime());
-        return draft.createNewFile() ? draft : newDraft();
+        return draft.createNewFile() ? draft : newTempFile();
     }
 
     private void write(File draft) throws IOException {
@@ -217,7 +217,7 @@ public final class TransformedClasses {
         for (var each : files == null ? new File[0] : files) {
             versions.add(FileVersion.of(each));
         }
-        versions.sort(Comparator.comparingLong(FileVersion::written).reversed());
+        versions.sort(Comparator.comparingLong(FileVersion::lastModified).reversed());
         long total = 0;
         for (var version : versions) {
             total += version.size();

@@ -16,7 +16,7 @@ public record Arrive(@Setting("the shards that arrive") List<PartitionId> partit
         implements Action {
 
     public Arrive {
-        Require.some("arrive", "shards in 'partitions'", partitions);
+        Require.notEmpty("arrive", "shards in 'partitions'", partitions);
     }
 
     @Override

@@ -28,8 +28,8 @@ public record ChangeView(
 
     @Override
     public void perform(World world) {
-        var out = indexes(left, world);
-        var in = indexes(joined, world);
+        var out = memberIndexes(left, world);
+        var in = memberIndexes(joined, world);
         for (var node : world.nodes()) {
             if (node.isUp()) {
                 var member = ViewMember.on(node);
@@ -38,7 +38,7 @@ public record ChangeView(
         }
     }
 
-    private static List<Integer> indexes(List<NodeId> nodes, World world) {
+    private static List<Integer> memberIndexes(List<NodeId> nodes, World world) {
         return nodes.stream().map(world::node).map(Node::index).sorted().toList();
     }
 }

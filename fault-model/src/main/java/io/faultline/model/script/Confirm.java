@@ -20,7 +20,7 @@ public record Confirm(
         implements Action {
 
     public Confirm {
-        Require.some("confirm", "shards in 'partitions'", partitions);
+        Require.notEmpty("confirm", "shards in 'partitions'", partitions);
     }
 
     @Override

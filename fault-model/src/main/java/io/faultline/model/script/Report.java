@@ -21,7 +21,7 @@ public record Report(
         implements Action {
 
     public Report {
-        Require.some("report", "shards in 'partitions'", partitions);
+        Require.notEmpty("report", "shards in 'partitions'", partitions);
         Require.atLeast(1, "times", times);
     }
 

@@ -19,7 +19,7 @@ public record SignOfLife(@Setting("the shards that are heard from") List<Partiti
         implements Action {
 
     public SignOfLife {
-        Require.some("sign-of-life", "shards in 'partitions'", partitions);
+        Require.notEmpty("sign-of-life", "shards in 'partitions'", partitions);
     }
 
     @Override

@@ -19,7 +19,7 @@ public record Suspect(
         implements Action {
 
     public Suspect {
-        Require.some("suspect", "shards in 'partitions'", partitions);
+        Require.notEmpty("suspect", "shards in 'partitions'", partitions);
     }
 
     @Override

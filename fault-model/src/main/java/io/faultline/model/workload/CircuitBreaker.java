@@ -12,10 +12,10 @@ final class CircuitBreaker {
 
     private final BreakerSettings settings;
     private BreakerState state = BreakerState.CLOSED;
-    private long period;
+    private long stateEpoch;
     private long openedAt;
     private int failures;
-    private int admitted;
+    private int admittedCount;
     private int successes;
 
     CircuitBreaker(BreakerSettings settings) {
@@ -29,49 +29,49 @@ final class CircuitBreaker {
     /// Admits or rejects a request.
     ///
     /// @param now in nanoseconds
-    /// @return the number of the current state period, for [#ended]; empty if rejected
+    /// @return the number of the current state period, for [#recordOutcome]; empty if rejected
     OptionalLong admit(long now) {
         if (state == BreakerState.OPEN && now - openedAt >= settings.reset().toNanos()) {
-            become(BreakerState.HALF_OPEN);
+            transitionTo(BreakerState.HALF_OPEN);
         }
         boolean isAdmitted =
                 switch (state) {
                     case CLOSED -> true;
                     case OPEN -> false;
-                    case HALF_OPEN -> admitted < settings.trials();
+                    case HALF_OPEN -> admittedCount < settings.trials();
                 };
         if (!isAdmitted) {
             return OptionalLong.empty();
         }
-        admitted++;
-        return OptionalLong.of(period);
+        admittedCount++;
+        return OptionalLong.of(stateEpoch);
     }
 
     /// Records the outcome of a request, unless the state has changed since its admission.
-    void ended(long admittedIn, boolean isSuccess, long now) {
-        if (admittedIn != period) {
+    void recordOutcome(long admittedIn, boolean isSuccess, long now) {
+        if (admittedIn != stateEpoch) {
             return;
         }
         if (isSuccess) {
             failures = 0;
             successes++;
             if (state == BreakerState.HALF_OPEN && successes == settings.trials()) {
-                become(BreakerState.CLOSED);
+                transitionTo(BreakerState.CLOSED);
             }
             return;
         }
         failures++;
         if (state == BreakerState.HALF_OPEN || failures == settings.failures()) {
-            become(BreakerState.OPEN);
+            transitionTo(BreakerState.OPEN);
             openedAt = now;
         }
     }
 
-    private void become(BreakerState next) {
+    private void transitionTo(BreakerState next) {
         state = next;
-        period++;
+        stateEpoch++;
         failures = 0;
-        admitted = 0;
+        admittedCount = 0;
         successes = 0;
     }
 }

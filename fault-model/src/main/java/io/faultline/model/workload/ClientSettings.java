@@ -52,7 +52,7 @@ public record ClientSettings(
     }
 
     /// The longest time until a client has a response or gives up, over all attempts and backoffs.
-    public Duration patience() {
+    public Duration maxTotalWait() {
         var waits =
                 backoff.map(wait ->
                                 wait.jitter().longest(wait.after(retries)).multipliedBy(retries))

@@ -42,15 +42,15 @@ final class ImpatientClients extends Clientele {
     private final Partition partition;
     private final PartitionId id;
     private final ClientSettings settings;
-    private final RequestGenerator demand;
-    private final RetryTokenBucket allowance;
+    private final RequestGenerator generator;
+    private final RetryTokenBucket retryTokens;
     private final Optional<CircuitBreaker> breaker;
     private final Address address;
     private final List<Source> sources;
-    private final String backoffs;
-    private final Map<Long, Wish> open = new HashMap<>(); // never iterated
-    private final LongSupplier numbers;
-    private int waiting; // requests that were sent, and wait for an answer
+    private final String backoffStreamName;
+    private final Map<Long, Wish> pendingRequests = new HashMap<>(); // never iterated
+    private final LongSupplier requestNumbers;
+    private int inFlightCount; // requests that were sent, and wait for an answer
 
     /// The clients' network endpoint.
     private final class Address extends ColocatedEndpoint {
@@ -67,8 +67,8 @@ final class ImpatientClients extends Clientele {
 
     /// A source of requests: one user in a closed loop, or all users together in an open loop.
     static final class Source {
-        private Timer next;
-        private boolean waits;
+        private Timer nextRequestTimer;
+        private boolean isAwaitingResponse;
     }
 
     /// The state of one request across its attempts, until it succeeds or fails.
@@ -76,14 +76,14 @@ final class ImpatientClients extends Clientele {
         private final long number;
         private final Source source;
         private final Supplier<Work> work;
-        private final long since = Kronos.currentTime();
+        private final long startedAt = Kronos.currentTime();
         private int rounds;
         private int attempts;
-        private int givenUp;
-        private int refused;
-        private long admittedIn; // the period of the circuit breaker
-        private Timer patience;
-        private Timer hedge;
+        private int abandonedAttempts;
+        private int rejectedAttempts;
+        private long breakerEpoch; // the period of the circuit breaker
+        private Timer timeoutTimer;
+        private Timer hedgeTimer;
 
         /// @param work supplies the work of each attempt
         private Wish(long number, Source source, Supplier<Work> work) {
@@ -94,69 +94,70 @@ final class ImpatientClients extends Clientele {
 
         /// Abandons the attempts sent so far; their responses will be ignored.
         private void giveUpAttempts() {
-            givenUp = attempts;
-            refused = 0;
-            patience.cancel();
-            if (hedge != null) {
-                hedge.cancel();
+            abandonedAttempts = attempts;
+            rejectedAttempts = 0;
+            timeoutTimer.cancel();
+            if (hedgeTimer != null) {
+                hedgeTimer.cancel();
             }
         }
 
         private boolean isRefused() {
-            return refused == attempts - givenUp;
+            return rejectedAttempts == attempts - abandonedAttempts;
         }
 
         private Duration age() {
-            return Duration.ofNanos(Kronos.currentTime() - since);
+            return Duration.ofNanos(Kronos.currentTime() - startedAt);
         }
     }
 
-    /// @param numbers generates request numbers, shared by all clients of the shard
+    /// @param requestNumbers generates request numbers, shared by all clients of the shard
     ImpatientClients(
             Partition partition,
             Node place,
             ClientSettings settings,
-            RequestGenerator demand,
+            RequestGenerator generator,
             int sources,
-            LongSupplier numbers) {
+            LongSupplier requestNumbers) {
         super(partition, place);
         this.partition = partition;
         this.id = partition.id();
         this.settings = settings;
-        this.demand = demand;
-        this.allowance = new RetryTokenBucket(settings.budget());
+        this.generator = generator;
+        this.retryTokens = new RetryTokenBucket(settings.budget());
         this.breaker = settings.breaker().map(CircuitBreaker::new);
         this.address = new Address(place);
         this.sources = Stream.generate(Source::new).limit(sources).toList();
-        this.numbers = numbers;
-        this.backoffs = "workload.backoff/" + id;
+        this.requestNumbers = requestNumbers;
+        this.backoffStreamName = "workload.backoff/" + id;
     }
 
     @Override
-    protected void askFor(int entities) {
-        demand.follow(entities);
+    protected void setRateForEntities(int entities) {
+        generator.scaleToEntities(entities);
         for (var source : sources) {
-            if (source.next != null) {
-                source.next.cancel();
+            if (source.nextRequestTimer != null) {
+                source.nextRequestTimer.cancel();
             }
-            if (!source.waits) {
+            if (!source.isAwaitingResponse) {
                 scheduleNext(source);
             }
         }
     }
 
     private void scheduleNext(Source source) {
-        demand.untilNext()
+        generator
+                .nanosUntilNext()
                 .ifPresent(nanos ->
-                        source.next =
+                        source.nextRequestTimer =
                                 Kronos.timer(
                                         nanos, Turn.DELIVERY.of(id), () -> this.request(source)));
     }
 
     /// Starts the next request of a source.
     public void request(Source source) {
-        source.waits = settings.users().isPresent();
-        request(new Wish(numbers.getAsLong(), source, demand::work));
+        source.isAwaitingResponse = settings.users().isPresent();
+        request(new Wish(requestNumbers.getAsLong(), source, generator::sampleWork));
         if (settings.users().isEmpty()) {
             scheduleNext(source);
         }
@@ -164,20 +165,20 @@ final class ImpatientClients extends Clientele {
 
     @Override
     public void want(Work work) {
-        request(new Wish(numbers.getAsLong(), new Source(), () -> work));
+        request(new Wish(requestNumbers.getAsLong(), new Source(), () -> work));
     }
 
     private void request(Wish wish) {
-        open.put(wish.number, wish);
-        allowance.earn();
+        pendingRequests.put(wish.number, wish);
+        retryTokens.creditRequest();
         if (isAdmitted(wish)) {
-            ask(wish);
+            startRound(wish);
         }
     }
 
     /// Whether the bulkhead and the circuit breaker admit an attempt. If not, the request fails.
     private boolean isAdmitted(Wish wish) {
-        if (settings.bulkhead().filter(most -> waiting >= most).isPresent()) {
+        if (settings.bulkhead().filter(most -> inFlightCount >= most).isPresent()) {
             fail(wish, FailureCause.BULKHEAD_FULL);
             return false;
         }
@@ -189,7 +190,7 @@ final class ImpatientClients extends Clientele {
                 fail(wish, FailureCause.CIRCUIT_OPEN);
                 return false;
             }
-            wish.admittedIn = period.getAsLong();
+            wish.breakerEpoch = period.getAsLong();
         }
         return true;
     }
@@ -201,18 +202,20 @@ final class ImpatientClients extends Clientele {
         }
     }
 
-    private void ask(Wish wish) {
+    private void startRound(Wish wish) {
         int turn = Turn.TIMER.of(id);
         wish.rounds++;
-        waiting++;
-        wish.patience = Kronos.timer(settings.timeout().toNanos(), turn, () -> this.timedOut(wish));
-        send(wish);
+        inFlightCount++;
+        wish.timeoutTimer =
+                Kronos.timer(settings.timeout().toNanos(), turn, () -> this.timedOut(wish));
+        sendAttempt(wish);
         settings.hedge()
                 .ifPresent(after ->
-                        wish.hedge = Kronos.timer(after.toNanos(), turn, () -> this.hedge(wish)));
+                        wish.hedgeTimer =
+                                Kronos.timer(after.toNanos(), turn, () -> this.hedge(wish)));
     }
 
-    private void send(Wish wish) {
+    private void sendAttempt(Wish wish) {
         wish.attempts++;
         network()
                 .send(
@@ -225,7 +228,7 @@ final class ImpatientClients extends Clientele {
                                 wish.attempts,
                                 wish.work.get(),
                                 Kronos.currentTime(),
-                                wish.patience.deadline().nanos()));
+                                wish.timeoutTimer.deadline().nanos()));
     }
 
     private Network network() {
@@ -235,26 +238,26 @@ final class ImpatientClients extends Clientele {
     /// Sends a hedged duplicate of an unanswered request; earlier attempts stay outstanding.
     public void hedge(Wish wish) {
         boolean isOnTrial = breaker.filter(b -> b.state() != BreakerState.CLOSED).isPresent();
-        if (!isOnTrial && allowance.spend()) {
-            repeated(wish, RepeatCause.HEDGED);
-            send(wish);
+        if (!isOnTrial && retryTokens.tryTakeToken()) {
+            observeRepeat(wish, RepeatCause.HEDGED);
+            sendAttempt(wish);
         }
     }
 
-    private void repeated(Wish wish, RepeatCause cause) {
+    private void observeRepeat(Wish wish, RepeatCause cause) {
         Kronos.observe(new RequestRepeated(id, wish.attempts + 1, cause));
     }
 
     /// Handles a timeout: retries or fails the request.
     public void timedOut(Wish wish) {
-        again(wish, RepeatCause.TIMED_OUT, FailureCause.TIMED_OUT);
+        retryOrFail(wish, RepeatCause.TIMED_OUT, FailureCause.TIMED_OUT);
     }
 
-    private void again(Wish wish, RepeatCause why, FailureCause orElse) {
+    private void retryOrFail(Wish wish, RepeatCause why, FailureCause orElse) {
         stopWaiting(wish, false);
         if (wish.rounds > settings.retries()) {
             fail(wish, orElse);
-        } else if (!allowance.spend()) {
+        } else if (!retryTokens.tryTakeToken()) {
             fail(wish, FailureCause.OUT_OF_BUDGET);
         } else {
             Kronos.after(wait(wish.rounds), Turn.DELIVERY.of(id), () -> this.askAgain(wish, why));
@@ -264,10 +267,10 @@ final class ImpatientClients extends Clientele {
     /// Ends the current round of attempts and reports its outcome to the circuit breaker.
     private void stopWaiting(Wish wish, boolean isAnswered) {
         wish.giveUpAttempts();
-        waiting--;
+        inFlightCount--;
         breaker.ifPresent(it -> {
             var before = it.state();
-            it.ended(wish.admittedIn, isAnswered, Kronos.currentTime());
+            it.recordOutcome(wish.breakerEpoch, isAnswered, Kronos.currentTime());
             observeBreaker(before);
         });
     }
@@ -276,7 +279,8 @@ final class ImpatientClients extends Clientele {
     private long wait(int rounds) {
         return settings.backoff()
                 .map(backoff ->
-                        backoff.jitter().vary(backoff.after(rounds), Kronos.random(backoffs)))
+                        backoff.jitter()
+                                .vary(backoff.after(rounds), Kronos.random(backoffStreamName)))
                 .orElse(Duration.ZERO)
                 .toNanos();
     }
@@ -284,8 +288,8 @@ final class ImpatientClients extends Clientele {
     /// Retries a request after its backoff.
     public void askAgain(Wish wish, RepeatCause why) {
         if (isAdmitted(wish)) {
-            repeated(wish, why);
-            ask(wish);
+            observeRepeat(wish, why);
+            startRound(wish);
         }
     }
 
@@ -294,8 +298,8 @@ final class ImpatientClients extends Clientele {
         if (network().arrives(envelope)
                 && !envelope.isCopy()
                 && envelope.message() instanceof ClientMessage.Answer(var request, var served)) {
-            var wish = open.get(request.number());
-            if (wish != null && request.attempt() > wish.givenUp) {
+            var wish = pendingRequests.get(request.number());
+            if (wish != null && request.attempt() > wish.abandonedAttempts) {
                 answered(wish, served);
             } else if (served) {
                 long latency = Kronos.currentTime() - request.sentAt();
@@ -308,24 +312,24 @@ final class ImpatientClients extends Clientele {
         if (served) {
             stopWaiting(wish, true);
             Kronos.observe(new RequestAnswered(id, wish.number, wish.age(), wish.attempts));
-            over(wish);
+            finishRequest(wish);
             return;
         }
-        wish.refused++;
+        wish.rejectedAttempts++;
         if (wish.isRefused()) {
-            again(wish, RepeatCause.REFUSED, FailureCause.REFUSED);
+            retryOrFail(wish, RepeatCause.REFUSED, FailureCause.REFUSED);
         }
     }
 
     private void fail(Wish wish, FailureCause cause) {
         Kronos.observe(new RequestFailed(id, wish.number, wish.age(), wish.attempts, cause));
-        over(wish);
+        finishRequest(wish);
     }
 
-    private void over(Wish wish) {
-        open.remove(wish.number);
-        if (wish.source.waits) {
-            wish.source.waits = false;
+    private void finishRequest(Wish wish) {
+        pendingRequests.remove(wish.number);
+        if (wish.source.isAwaitingResponse) {
+            wish.source.isAwaitingResponse = false;
             scheduleNext(wish.source);
         }
     }

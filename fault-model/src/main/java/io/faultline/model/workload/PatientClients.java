@@ -20,34 +20,35 @@ final class PatientClients extends Clientele {
 
     private final Partition partition;
     private final Workload workload;
-    private final RequestGenerator demand;
-    private Timer next;
+    private final RequestGenerator generator;
+    private Timer nextRequestTimer;
 
     /// An operation that a client requests.
     ///
-    /// @param since the time of the first attempt
-    record Wish(Work work, long since) {}
+    /// @param startedAt the time of the first attempt
+    record Wish(Work work, long startedAt) {}
 
-    PatientClients(Partition partition, Node place, Workload workload, RequestGenerator demand) {
+    PatientClients(Partition partition, Node place, Workload workload, RequestGenerator generator) {
         super(partition, place);
         this.partition = partition;
         this.workload = workload;
-        this.demand = demand;
+        this.generator = generator;
     }
 
     @Override
-    protected void askFor(int entities) {
-        if (next != null) {
-            next.cancel();
+    protected void setRateForEntities(int entities) {
+        if (nextRequestTimer != null) {
+            nextRequestTimer.cancel();
         }
-        demand.follow(entities);
+        generator.scaleToEntities(entities);
         scheduleNext();
     }
 
     private void scheduleNext() {
-        demand.untilNext()
+        generator
+                .nanosUntilNext()
                 .ifPresent(nanos ->
-                        next =
+                        nextRequestTimer =
                                 Kronos.timer(
                                         nanos,
                                         Turn.DELIVERY.of(partition.id()),
@@ -56,7 +57,7 @@ final class PatientClients extends Clientele {
 
     /// Issues the next request.
     public void call() {
-        request(new Wish(demand.work(), Kronos.currentTime()));
+        request(new Wish(generator.sampleWork(), Kronos.currentTime()));
         scheduleNext();
     }
 
@@ -73,21 +74,21 @@ final class PatientClients extends Clientele {
     private void request(Wish wish) {
         long now = Kronos.currentTime();
         if (partition.host().isPaused() && partition.isInTouchWith(place())) {
-            partition.handleRequest(() -> ask(wish, now));
+            partition.handleRequest(() -> submitToShard(wish, now));
         } else {
-            ask(wish, now);
+            submitToShard(wish, now);
         }
     }
 
     /// Hands a request to the shard.
     ///
     /// @param arrived the time of this attempt
-    private void ask(Wish wish, long arrived) {
+    private void submitToShard(Wish wish, long arrived) {
         var id = partition.id();
         if (partition.operate(wish.work(), arrived, place())) {
             boolean isServed = partition.host().isUp() && partition.isInTouchWith(place());
-            if (arrived > wish.since() && isServed) {
-                Kronos.observe(new RetryAdmitted(id, Duration.ofNanos(arrived - wish.since())));
+            if (arrived > wish.startedAt() && isServed) {
+                Kronos.observe(new RetryAdmitted(id, Duration.ofNanos(arrived - wish.startedAt())));
             }
         } else if (workload.onReject() instanceof Retry(var after)) {
             Kronos.after(after.toNanos(), Turn.DELIVERY.of(id), () -> this.callAgain(wish));

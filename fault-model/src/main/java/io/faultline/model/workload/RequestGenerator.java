@@ -19,38 +19,39 @@ final class RequestGenerator {
 
     private final Workload workload;
     private final int entitiesAtStart;
-    private final String whose;
-    private final int sources;
+    private final String streamSuffix;
+    private final int sourceCount;
     private int entities;
 
     // Random streams, created on first use.
-    private RandomStream arrivals;
-    private RandomStream services;
-    private RandomStream writes;
+    private RandomStream arrivalRandom;
+    private RandomStream serviceTimeRandom;
+    private RandomStream writeMixRandom;
 
-    /// @param whose the suffix of the random streams' names
-    /// @param sources the number of request sources, in all locations, that share the shard's load
-    RequestGenerator(Workload workload, String whose, int entitiesAtStart, int sources) {
+    /// @param streamSuffix the suffix of the random streams' names
+    /// @param sourceCount the number of request sources, in all locations, that share the shard's
+    ///   load
+    RequestGenerator(Workload workload, String streamSuffix, int entitiesAtStart, int sourceCount) {
         this.workload = workload;
         this.entitiesAtStart = entitiesAtStart;
-        this.whose = whose;
-        this.sources = sources;
+        this.streamSuffix = streamSuffix;
+        this.sourceCount = sourceCount;
     }
 
     /// Scales the rate to the given number of entities from now on.
-    void follow(int entities) {
+    void scaleToEntities(int entities) {
         this.entities = entities;
     }
 
     /// The time until one source's next request, in nanoseconds; empty if there is none.
-    OptionalLong untilNext() {
+    OptionalLong nanosUntilNext() {
         long now = Kronos.currentTime();
         long from = now;
         double perSecond = workload.rate().perSecond();
         for (var change : workload.schedule()) {
             long at = change.at().toNanos();
             if (at > from) {
-                long next = from + draw(perSecond);
+                long next = from + sampleIntervalNanos(perSecond);
                 if (next < at) {
                     return OptionalLong.of(next - now);
                 }
@@ -60,40 +61,40 @@ final class RequestGenerator {
             }
             perSecond = change.perSecond();
         }
-        long last = draw(perSecond);
+        long last = sampleIntervalNanos(perSecond);
         return last == NEVER ? OptionalLong.empty() : OptionalLong.of(from - now + last);
     }
 
-    private long draw(double perSecond) {
-        double share = perSecond * entities / entitiesAtStart / sources;
+    private long sampleIntervalNanos(double perSecond) {
+        double share = perSecond * entities / entitiesAtStart / sourceCount;
         if (share <= 0) {
             return NEVER;
         }
         double mean = NANOS_PER_SECOND / share;
         return switch (workload.arrivals()) {
             case RANDOM -> {
-                if (arrivals == null) {
-                    arrivals = Kronos.random("workload.arrival/" + whose);
+                if (arrivalRandom == null) {
+                    arrivalRandom = Kronos.random("workload.arrival/" + streamSuffix);
                 }
-                yield new Exponential(mean).sampleNanos(arrivals);
+                yield new Exponential(mean).sampleNanos(arrivalRandom);
             }
             case REGULAR -> Math.round(mean);
         };
     }
 
     /// Samples the service time and the kind (read or write) of the next operation.
-    Work work() {
-        if (services == null) {
-            services = Kronos.random("workload.service/" + whose);
+    Work sampleWork() {
+        if (serviceTimeRandom == null) {
+            serviceTimeRandom = Kronos.random("workload.service/" + streamSuffix);
         }
-        long nanos = workload.service().sampleNanos(services);
+        long nanos = workload.service().sampleNanos(serviceTimeRandom);
         return new Work(nanos, !workload.hasReads() || isWrite());
     }
 
     private boolean isWrite() {
-        if (writes == null) {
-            writes = Kronos.random("workload.writes/" + whose);
+        if (writeMixRandom == null) {
+            writeMixRandom = Kronos.random("workload.writes/" + streamSuffix);
         }
-        return writes.nextBoolean(workload.writes().value());
+        return writeMixRandom.nextBoolean(workload.writes().value());
     }
 }

@@ -7,31 +7,32 @@ import java.util.Optional;
 final class RetryTokenBucket {
 
     /// One token, in fixed point, so that ten tenths add up to exactly one.
-    private static final long ONE = 1_000_000;
+    private static final long ONE_TOKEN = 1_000_000;
 
     private final boolean isLimited;
-    private final long share;
-    private final long most;
-    private long saved;
+    private final long creditPerRequest;
+    private final long capacity;
+    private long balance;
 
     RetryTokenBucket(Optional<RetryBudget> budget) {
         this.isLimited = budget.isPresent();
-        this.share = budget.map(b -> Math.round(b.share().value() * ONE)).orElse(0L);
-        this.most = budget.map(b -> b.saved() * ONE).orElse(0L);
-        this.saved = most;
+        this.creditPerRequest =
+                budget.map(b -> Math.round(b.share().value() * ONE_TOKEN)).orElse(0L);
+        this.capacity = budget.map(b -> b.saved() * ONE_TOKEN).orElse(0L);
+        this.balance = capacity;
     }
 
     /// Credits one new request.
-    void earn() {
-        saved = Math.min(most, saved + share);
+    void creditRequest() {
+        balance = Math.min(capacity, balance + creditPerRequest);
     }
 
     /// Takes the token for one retry, if there is one.
-    boolean spend() {
-        if (isLimited && saved < ONE) {
+    boolean tryTakeToken() {
+        if (isLimited && balance < ONE_TOKEN) {
             return false;
         }
-        saved -= isLimited ? ONE : 0;
+        balance -= isLimited ? ONE_TOKEN : 0;
         return true;
     }
 }

@@ -36,7 +36,7 @@ class BucketMapTest {
         return Settings.of(partitions).topology("buckets", Optional.of(buckets)).topology();
     }
 
-    private static Topology racks(Topology topology, int racks) {
+    private static Topology withRacks(Topology topology, int racks) {
         return new Settings(topology, null).topology("racks", racks).topology();
     }
 
@@ -44,11 +44,11 @@ class BucketMapTest {
         return new BucketMap(topology, Optional.empty(), 0);
     }
 
-    private static PartitionId p(int rank) {
+    private static PartitionId partition(int rank) {
         return new PartitionId(rank);
     }
 
-    private static List<Bucket> all(BucketMap map, int count) {
+    private static List<Bucket> allBuckets(BucketMap map, int count) {
         return IntStream.range(0, count).mapToObj(map::get).toList();
     }
 
@@ -65,46 +65,46 @@ class BucketMapTest {
             assertThat(own.stream().mapToInt(Bucket::entities).sum()).isEqualTo(1000);
             assertThat(own).hasSizeBetween(count / partitions, count / partitions + 1);
         }
-        assertThat(all(map, count))
-                .allSatisfy(
-                        bucket -> assertThat(bucket.parties().distinct()).hasSize(1 + replicas));
+        assertThat(allBuckets(map, count))
+                .allSatisfy(bucket ->
+                        assertThat(bucket.involvedShards().distinct()).hasSize(1 + replicas));
     }
 
     /// Two nodes of the four are in each rack.
     @Test
     void copiesAreSpreadAcrossTheConfiguredFailureDomains() {
-        var together = all(map(racks(topology(4, 12, 1, null), 2)), 12);
-        var apart = all(map(racks(topology(4, 12, 1, Domain.RACK), 2)), 12);
+        var together = allBuckets(map(withRacks(topology(4, 12, 1, null), 2)), 12);
+        var apart = allBuckets(map(withRacks(topology(4, 12, 1, Domain.RACK), 2)), 12);
         assertThat(together).filteredOn(BucketMapTest::isInOneRack).isNotEmpty();
         assertThat(apart).filteredOn(BucketMapTest::isInOneRack).isEmpty();
-        var three = all(map(racks(topology(4, 12, 2, Domain.RACK), 2)), 12);
+        var three = allBuckets(map(withRacks(topology(4, 12, 2, Domain.RACK), 2)), 12);
         assertThat(three).filteredOn(BucketMapTest::isInOneRack).isEmpty();
     }
 
     private static boolean isInOneRack(Bucket bucket) {
-        return bucket.parties().map(it -> it.rank() / 2).distinct().count() == 1;
+        return bucket.involvedShards().map(it -> it.rank() / 2).distinct().count() == 1;
     }
 
     @Test
     void replicasArePlacedOnTheNextShardsWithinTheSpread() {
         var map = new BucketMap(topology(8, 64, 1, null), Optional.of(2), 0);
-        assertThat(map.ownedBy(p(7)))
+        assertThat(map.ownedBy(partition(7)))
                 .flatExtracting(Bucket::replicas)
-                .containsOnly(p(0), p(1))
-                .filteredOn(p(0)::equals)
+                .containsOnly(partition(0), partition(1))
+                .filteredOn(partition(0)::equals)
                 .hasSize(4);
     }
 
     @Test
     void theSuccessorIsTheLeastLoadedHealthyReplica() {
         var map = map(topology(4, 4, 2, null));
-        assertThat(map.get(0).replicas()).containsExactly(p(1), p(2));
-        assertThat(map.heir(0, _ -> true)).contains(p(1));
-        assertThat(map.heir(0, p(2)::equals)).contains(p(2));
-        assertThat(map.heir(0, p(3)::equals)).isEmpty();
+        assertThat(map.get(0).replicas()).containsExactly(partition(1), partition(2));
+        assertThat(map.chooseSuccessor(0, _ -> true)).contains(partition(1));
+        assertThat(map.chooseSuccessor(0, partition(2)::equals)).contains(partition(2));
+        assertThat(map.chooseSuccessor(0, partition(3)::equals)).isEmpty();
         map.promote(1, map.get(1).replicas().getFirst());
-        map.promote(2, p(1));
-        assertThat(map.heir(0, _ -> true)).contains(p(2));
+        map.promote(2, partition(1));
+        assertThat(map.chooseSuccessor(0, _ -> true)).contains(partition(2));
     }
 
     @Test
@@ -112,58 +112,64 @@ class BucketMapTest {
         var epochs = new ArrayList<Long>();
         for (long earlier : List.of(0L, 1000L)) {
             var map = new BucketMap(topology(4, 4, 1, null), Optional.empty(), earlier);
-            epochs.add(map.promote(0, p(1)).epoch());
-            epochs.add(map.addReplica(0, p(2)).epoch());
-            epochs.add(map.handOver(0, p(2)).epoch());
-            epochs.add(map.removeReplica(0, p(1)).epoch());
+            epochs.add(map.promote(0, partition(1)).epoch());
+            epochs.add(map.addReplica(0, partition(2)).epoch());
+            epochs.add(map.handOver(0, partition(2)).epoch());
+            epochs.add(map.removeReplica(0, partition(1)).epoch());
         }
         assertThat(epochs).containsExactly(2L, 3L, 4L, 5L, 1001L, 1002L, 1003L, 1004L);
     }
 
     @Test
     void theFormerOwnerKeepsAReplicaUnlessAnotherReplicaIsBetterPlaced() {
-        var map = map(racks(topology(4, 4, 1, Domain.RACK), 2));
-        assertThat(map.get(0).replicas()).containsExactly(p(2));
-        var near = map.handOver(0, p(1));
-        assertThat(near.replicas()).containsExactly(p(2));
-        assertThat(near.from()).contains(p(0));
-        assertThat(map.settle(0).from()).isEmpty();
-        assertThat(map.handOver(0, p(3)).replicas()).containsExactly(p(1));
+        var map = map(withRacks(topology(4, 4, 1, Domain.RACK), 2));
+        assertThat(map.get(0).replicas()).containsExactly(partition(2));
+        var near = map.handOver(0, partition(1));
+        assertThat(near.replicas()).containsExactly(partition(2));
+        assertThat(near.from()).contains(partition(0));
+        assertThat(map.completeHandover(0).from()).isEmpty();
+        assertThat(map.handOver(0, partition(3)).replicas()).containsExactly(partition(1));
     }
 
     /// P0 has lost both buckets to P1 and P2, which have one and a half times as much as P3.
     @Test
     void aReturningShardGetsItsOwnBucketsFirstAndOnlyUntilTheLoadIsBalanced() {
         var map = map(topology(4, 8, 2, null));
-        map.promote(0, p(1));
-        map.promote(1, p(3));
-        var others = List.of(p(1), p(2), p(3));
-        assertThat(map.fill(p(0), others, ANY)).extracting(Bucket::id).containsExactly(0, 1);
-        assertThat(map.fill(p(0), others, bucket -> bucket.id() > 1))
+        map.promote(0, partition(1));
+        map.promote(1, partition(3));
+        var others = List.of(partition(1), partition(2), partition(3));
+        assertThat(map.chooseBucketsToRebalance(partition(0), others, ANY))
+                .extracting(Bucket::id)
+                .containsExactly(0, 1);
+        assertThat(map.chooseBucketsToRebalance(partition(0), others, bucket -> bucket.id() > 1))
                 .extracting(Bucket::id)
                 .containsExactly(2, 6);
-        assertThat(map.fill(p(2), others.subList(0, 1), ANY)).isEmpty();
+        assertThat(map.chooseBucketsToRebalance(partition(2), others.subList(0, 1), ANY)).isEmpty();
     }
 
     @Test
     void rebalancingMovesOnlyWholeBuckets() {
         var map = map(topology(2, 8, 1, null));
-        assertThat(map.gift(p(0), p(1), 600, ANY)).extracting(Bucket::id).containsExactly(0, 1);
+        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 600, ANY))
+                .extracting(Bucket::id)
+                .containsExactly(0, 1);
         // One would be too many if both have as much.
-        assertThat(map.gift(p(0), p(1), 100, ANY)).isEmpty();
-        map.promote(4, p(0));
-        assertThat(map.gift(p(0), p(1), 100, ANY)).extracting(Bucket::id).containsExactly(0);
+        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 100, ANY)).isEmpty();
+        map.promote(4, partition(0));
+        assertThat(map.chooseBucketsToMove(partition(0), partition(1), 100, ANY))
+                .extracting(Bucket::id)
+                .containsExactly(0);
     }
 
     @Test
     void aDecisionOfAnotherControllerIsAdoptedOnlyIfItIsNewer() {
         var known = map(topology(4, 4, 1, null));
-        var decided = map(topology(4, 4, 1, null)).promote(0, p(1));
+        var decided = map(topology(4, 4, 1, null)).promote(0, partition(1));
         var before = known.get(0);
-        known.learn(decided);
+        known.adoptIfNewer(decided);
         assertThat(known.get(0)).isEqualTo(decided);
-        known.learn(before);
+        known.adoptIfNewer(before);
         assertThat(known.get(0)).isEqualTo(decided);
-        assertThat(known.ownedBy(p(1))).hasSize(2);
+        assertThat(known.ownedBy(partition(1))).hasSize(2);
     }
 }

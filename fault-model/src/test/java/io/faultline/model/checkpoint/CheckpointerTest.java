@@ -51,7 +51,7 @@ class CheckpointerTest {
                 .recovery("strategy", new Restore(checkpoints, usual.timeout()));
     }
 
-    private static List<String> ofP1(TestRun run, Class<?>... kinds) {
+    private static List<String> eventsOfP1(TestRun run, Class<?>... kinds) {
         return run.brief(o -> List.of(kinds).contains(o.getClass())).stream()
                 .filter(line -> line.contains(" P1"))
                 .toList();
@@ -63,10 +63,10 @@ class CheckpointerTest {
                 new TestRun(settings("restart", Duration.ofSeconds(7)))
                         .at(25_000, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .until(60_000);
-        var restored = ofP1(run, StateRestored.class);
+        var restored = eventsOfP1(run, StateRestored.class);
         assertThat(restored).singleElement().asString().contains("StateRestored P1 3 5000");
         long at = Long.parseLong(restored.getFirst().split(" ")[0]);
-        assertThat(ofP1(run, AttemptFinished.class))
+        assertThat(eventsOfP1(run, AttemptFinished.class))
                 .containsExactly(at + " AttemptFinished P1 1 true false");
     }
 
@@ -79,7 +79,7 @@ class CheckpointerTest {
                         .during(100_000, 101_000, crash)
                         .during(201_000, 203_000, crash)
                         .until(300_000);
-        assertThat(ofP1(run, StateRestored.class))
+        assertThat(eventsOfP1(run, StateRestored.class))
                 .containsExactly(
                         "101000 StateRestored P1 1 100000 1000 0",
                         "203000 StateRestored P1 1 100000 2000 0");
@@ -99,7 +99,7 @@ class CheckpointerTest {
                                         9))
                         .during(16_000, 17_000, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .until(25_000);
-        assertThat(ofP1(run, CheckpointBegun.class))
+        assertThat(eventsOfP1(run, CheckpointBegun.class))
                 .containsExactly(
                         "0 CheckpointBegun P1 1 1000000000",
                         "10000 CheckpointBegun P1 2 10000000",
@@ -109,7 +109,7 @@ class CheckpointerTest {
     @Test
     void aSlowDiskDelaysACheckpointInProgress() {
         var run = new TestRun(settings()).during(11_000, 15_000, new SlowDisk(N1, 4)).until(21_000);
-        assertThat(ofP1(run, CheckpointWritten.class))
+        assertThat(eventsOfP1(run, CheckpointWritten.class))
                 .containsExactly(
                         "2000 CheckpointWritten P1 1 2000", "15000 CheckpointWritten P1 2 5000");
     }
@@ -118,20 +118,20 @@ class CheckpointerTest {
     void aStalledDiskCausesCheckpointsToBeSkippedOrToTimeOut() {
         var stall = new SlowDisk(N1, 1_000_000);
         var patient = new TestRun(settings()).at(11_000, stall).until(35_000);
-        assertThat(ofP1(patient, CheckpointSkipped.class))
+        assertThat(eventsOfP1(patient, CheckpointSkipped.class))
                 .containsExactly("20000 CheckpointSkipped P1 2", "30000 CheckpointSkipped P1 2");
         var hasty =
                 new TestRun(settings("timeout", Optional.of(Duration.ofSeconds(10))))
                         .at(11_000, stall)
                         .until(25_000);
-        assertThat(ofP1(hasty, CheckpointAborted.class))
+        assertThat(eventsOfP1(hasty, CheckpointAborted.class))
                 .containsExactly("20000 CheckpointAborted P1 2 TIMED_OUT");
     }
 
     @Test
     void aDiskErrorEndsACheckpoint() {
         var run = new TestRun(settings()).during(11_000, 11_500, new DiskError(N1)).until(23_000);
-        assertThat(ofP1(run, CheckpointAborted.class, CheckpointWritten.class))
+        assertThat(eventsOfP1(run, CheckpointAborted.class, CheckpointWritten.class))
                 .containsExactly(
                         "2000 CheckpointWritten P1 1 2000",
                         "12000 CheckpointAborted P1 2 DISK_ERROR",
@@ -146,7 +146,7 @@ class CheckpointerTest {
                 new TestRun(settings("unflushed", Optional.of(Duration.ofSeconds(5))))
                         .at(crash, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .until(90_000);
-        assertThat(ofP1(run, StateRestored.class))
+        assertThat(eventsOfP1(run, StateRestored.class))
                 .singleElement()
                 .asString()
                 .contains("StateRestored P1 " + restored);
@@ -162,11 +162,11 @@ class CheckpointerTest {
 
     @Test
     void operationsAreRefusedOnlyWhileABlockingCheckpointIsWritten() {
-        assertThat(rejected(true)).isPositive();
-        assertThat(rejected(false)).isZero();
+        assertThat(rejectedCount(true)).isPositive();
+        assertThat(rejectedCount(false)).isZero();
     }
 
-    private static long rejected(boolean blocking) {
+    private static long rejectedCount(boolean blocking) {
         var settings =
                 settings("blocking", blocking).with(Settings.workload(10, Settings.millis(1)));
         return new TestRun(settings, 1).until(30_000).count(OperationRejected.class);

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 class PhaseTest {
 
     /// When the heartbeats of each node come, after the beginning of a period.
-    private static SortedMap<NodeId, TreeSet<Long>> beats(boolean inStep) {
+    private static SortedMap<NodeId, TreeSet<Long>> heartbeatOffsets(boolean inStep) {
         var settings =
                 Settings.of(30)
                         .topology("nodes", Optional.of(10), "inStep", inStep)
@@ -38,7 +38,7 @@ class PhaseTest {
 
     @Test
     void eachNodeSendsHeartbeatsAtADifferentOffset() {
-        var beats = beats(false);
+        var beats = heartbeatOffsets(false);
         assertThat(beats).hasSize(10);
         assertThat(beats.values()).allMatch(times -> times.size() == 1);
         assertThat(beats.values().stream().map(TreeSet::first).distinct()).hasSize(10);
@@ -46,6 +46,6 @@ class PhaseTest {
 
     @Test
     void nodesInStepSendHeartbeatsSimultaneously() {
-        assertThat(beats(true).values()).containsOnly(new TreeSet<>(Set.of(0L)));
+        assertThat(heartbeatOffsets(true).values()).containsOnly(new TreeSet<>(Set.of(0L)));
     }
 }

@@ -114,7 +114,7 @@ class TruthTest {
         assertThat(partings.getFirst().sides())
                 .containsExactly(List.of(new NodeId("n0"), N2, Topology.COORDINATOR), List.of(N1));
         assertThat(partings.getFirst().closed()).hasSize(2);
-        assertThat(partings.get(1).isWhole()).isTrue();
+        assertThat(partings.get(1).isFullyConnected()).isTrue();
         assertThat(partings.get(2).closed()).containsExactly(new NetworkPartitionState.Way(0, 1));
     }
 

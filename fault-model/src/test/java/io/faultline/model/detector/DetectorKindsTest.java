@@ -51,14 +51,14 @@ class DetectorKindsTest {
                                     Duration.ofSeconds(6),
                                     Duration.ofMillis(100),
                                     watch),
-                    watch -> new MissedHeartbeats(3, Optional.empty(), listening(watch)),
-                    watch -> new MissedHeartbeats(3, Optional.of(10), listening(watch)),
+                    watch -> new MissedHeartbeats(3, Optional.empty(), heartbeatSettings(watch)),
+                    watch -> new MissedHeartbeats(3, Optional.of(10), heartbeatSettings(watch)),
                     watch -> phi(IntervalModel.NORMAL, watch),
                     watch -> phi(IntervalModel.EXPONENTIAL, watch),
                     watch -> phi(IntervalModel.LOGISTIC, watch),
-                    watch -> new NfdS(SECOND, listening(watch)),
-                    watch -> new NfdE(SECOND, 100, listening(watch)),
-                    watch -> new Bertier(0.1, 4, 100, SECOND, listening(watch)),
+                    watch -> new NfdS(SECOND, heartbeatSettings(watch)),
+                    watch -> new NfdE(SECOND, 100, heartbeatSettings(watch)),
+                    watch -> new Bertier(0.1, 4, 100, SECOND, heartbeatSettings(watch)),
                     watch ->
                             new Session(
                                     SECOND,
@@ -70,7 +70,7 @@ class DetectorKindsTest {
                     watch -> probe(Pace.AFTER_QUESTION, 0, watch),
                     watch -> probe(Pace.AFTER_ANSWER, 0, watch),
                     watch -> probe(Pace.AFTER_QUESTION, 2, watch),
-                    watch -> irregular(watch),
+                    watch -> irregularProbe(watch),
                     watch -> gossip(GossipStyle.PUSH_PULL, watch),
                     watch -> gossip(GossipStyle.PUSH, watch),
                     _ -> swim(Optional.empty()),
@@ -82,11 +82,11 @@ class DetectorKindsTest {
                                     new Constant(0)),
                     watch ->
                             new Connections(
-                                    irregular(watch),
+                                    irregularProbe(watch),
                                     Connections.Verdict.SUSPECTED,
                                     new Uniform(0, 1e9)));
 
-    private static HeartbeatSettings listening(Watch watch) {
+    private static HeartbeatSettings heartbeatSettings(Watch watch) {
         return new HeartbeatSettings(SECOND, CONFIRM, Duration.ZERO, watch);
     }
 
@@ -120,7 +120,7 @@ class DetectorKindsTest {
     }
 
     /// One that asks at looks of its own, and more than it has to.
-    private static Probe irregular(Watch watch) {
+    private static Probe irregularProbe(Watch watch) {
         return new Probe(
                 SECOND,
                 Pace.AFTER_ANSWER,
@@ -162,7 +162,7 @@ class DetectorKindsTest {
                 new HeartbeatSettings(SECOND, CONFIRM, Duration.ofMillis(10), watch));
     }
 
-    private static Settings with(FailureDetector detector) {
+    private static Settings settingsWith(FailureDetector detector) {
         return Settings.of(5)
                 .with(Settings.network(new Uniform(1e6, 9e6), Probability.NEVER))
                 .with(detector);
@@ -173,13 +173,13 @@ class DetectorKindsTest {
     void everyDetectorDetectsTheCrashedShardWithinItsDetectionTime(
             Function<Watch, FailureDetector> kind) {
         for (boolean inStep : List.of(true, false)) {
-            findsWhoCrashed(kind.apply(new Coordinator()), inStep);
-            findsWhoCrashed(kind.apply(new Ring(2, 2, Optional.empty())), inStep);
+            assertDetectsCrash(kind.apply(new Coordinator()), inStep);
+            assertDetectsCrash(kind.apply(new Ring(2, 2, Optional.empty())), inStep);
         }
     }
 
-    private static void findsWhoCrashed(FailureDetector detector, boolean inStep) {
-        var settings = with(detector).topology("inStep", inStep);
+    private static void assertDetectsCrash(FailureDetector detector, boolean inStep) {
+        var settings = settingsWith(detector).topology("inStep", inStep);
         var crash = new Crash(TestRun.partitions(1), Selector.NOBODY);
         var run = new TestRun(settings, 5).at(60_500, crash).until(120_000);
         var changes = run.trace().stream().filter(e -> e.what() instanceof StatusChanged);
@@ -207,7 +207,8 @@ class DetectorKindsTest {
         for (var silence :
                 List.of(phi(IntervalModel.NORMAL, new Coordinator()), swim(Optional.empty()))) {
             var settings =
-                    with(new Connections(silence, Connections.Verdict.FAILED, new Constant(0)));
+                    settingsWith(
+                            new Connections(silence, Connections.Verdict.FAILED, new Constant(0)));
             var crash = new Crash(TestRun.partitions(1), Selector.NOBODY);
             var closed = new TestRun(settings, 5).at(60_500, crash).until(60_600);
             assertThat(closed.brief(StatusChanged.class))
@@ -231,7 +232,7 @@ class DetectorKindsTest {
                 new ClockSkew(
                         Selector.of(Topology.COORDINATOR), new ClockStep(seconds * 1_000_000_000L));
         var run =
-                new TestRun(with(detector), 5)
+                new TestRun(settingsWith(detector), 5)
                         .at(10_500, skew)
                         .at(60_500, new Crash(TestRun.partitions(1), Selector.NOBODY));
         assertThat(run.until(62_000).brief(StatusChanged.class)).noneMatch(it -> isSuspicion(it));
@@ -248,7 +249,7 @@ class DetectorKindsTest {
     void aRestartedWatcherSuspectsNoHealthyShard(Function<Watch, FailureDetector> kind) {
         var crash = new Crash(TestRun.partitions(2), Selector.NOBODY);
         var run =
-                new TestRun(with(kind.apply(new Ring(2, 1, Optional.empty()))), 5)
+                new TestRun(settingsWith(kind.apply(new Ring(2, 1, Optional.empty()))), 5)
                         .during(30_200, 31_100, crash)
                         .until(90_000);
         assertThat(run.trace().all(StatusChanged.class))
@@ -264,8 +265,8 @@ class DetectorKindsTest {
                         Selector.of(Topology.COORDINATOR),
                         Selector.of(new NodeId("n1")),
                         List.of());
-        var alone = with(probe(Pace.AFTER_QUESTION, 0, new Coordinator()));
-        var helped = with(probe(Pace.AFTER_QUESTION, 2, new Coordinator()));
+        var alone = settingsWith(probe(Pace.AFTER_QUESTION, 0, new Coordinator()));
+        var helped = settingsWith(probe(Pace.AFTER_QUESTION, 2, new Coordinator()));
         assertThat(new TestRun(alone, 5).at(10_500, cut).until(30_000).brief(StatusChanged.class))
                 .isNotEmpty();
         assertThat(new TestRun(helped, 5).at(10_500, cut).until(30_000).brief(StatusChanged.class))
@@ -275,7 +276,7 @@ class DetectorKindsTest {
     @Test
     void phiAccrualSuspectsACrashQuicklyAfterLearningTheHeartbeatInterval() {
         var run =
-                new TestRun(with(phi(IntervalModel.NORMAL, new Coordinator())), 5)
+                new TestRun(settingsWith(phi(IntervalModel.NORMAL, new Coordinator())), 5)
                         .at(60_500, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .until(70_000);
         assertThat(run.brief(StatusChanged.class).getFirst())

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// Heartbeats that go from member to member, once a second.
 class GossipTest {
 
-    private static final HeartbeatTimeout SILENCE =
+    private static final HeartbeatTimeout TIMEOUT_DETECTOR =
             new HeartbeatTimeout(
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(10),
@@ -58,17 +58,17 @@ class GossipTest {
         return Stream.concat(
                         IntStream.range(0, world.hosts().size())
                                 .mapToObj(rank ->
-                                        GroupMember.of(
+                                        GroupMember.memberFor(
                                                 GossipMember.class,
                                                 new PartitionId(rank),
                                                 world.hosts().get(rank))),
-                        Stream.of(GossipMember.on(world.coordinator().host())))
+                        Stream.of(GossipMember.memberOn(world.coordinator().host())))
                 .toList();
     }
 
     /// In how many rounds the first heartbeat of P0 reaches all members.
-    private static double rounds(int members, GossipStyle exchange, long seed) {
-        var run = run(members, new Gossip(1, exchange, SILENCE, Members.PARTITIONS), seed);
+    private static double roundsToReachAll(int members, GossipStyle exchange, long seed) {
+        var run = run(members, new Gossip(1, exchange, TIMEOUT_DETECTOR, Members.PARTITIONS), seed);
         var all = members(run.world());
         int rounds = 0;
         do {
@@ -78,11 +78,11 @@ class GossipTest {
         return rounds;
     }
 
-    private static Replications rounds(int members, GossipStyle exchange, int count) {
-        return Replications.of(count, members, seed -> rounds(members, exchange, seed));
+    private static Replications roundsToReachAll(int members, GossipStyle exchange, int count) {
+        return Replications.of(count, members, seed -> roundsToReachAll(members, exchange, seed));
     }
 
-    private static void agrees(Replications estimate, double expected, double precision) {
+    private static void assertAgrees(Replications estimate, double expected, double precision) {
         assertThat(estimate.judge(expected, precision))
                 .as(estimate + " instead of " + expected)
                 .isEqualTo(Verdict.AGREES);
@@ -97,9 +97,10 @@ class GossipTest {
     @CsvSource({"PUSH, 64, 11.15812", "PUSH_PULL, 100, 6.527"})
     void roundsToReachAllMembersMatchTheMarkovChain(
             GossipStyle exchange, int members, double expected) {
-        agrees(rounds(members, exchange, 300), expected, 0.03);
+        assertAgrees(roundsToReachAll(members, exchange, 300), expected, 0.03);
         var other = exchange == GossipStyle.PUSH ? GossipStyle.PUSH_PULL : GossipStyle.PUSH;
-        assertThat(rounds(members, other, 50).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(roundsToReachAll(members, other, 50).judge(expected, 1))
+                .isEqualTo(Verdict.DISAGREES);
     }
 
     /// The number of rounds grows with log₃ n: Karp, Schindelhauer, Shenker & Vöcking, _Randomized
@@ -108,8 +109,9 @@ class GossipTest {
     @Tag("slow")
     @Tag("precision")
     void pushPullReachesAThousandMembersInAboutNineRounds() {
-        agrees(rounds(1000, GossipStyle.PUSH_PULL, 400), 9.153, 0.01);
-        assertThat(rounds(1100, GossipStyle.PUSH, 10).judge(9.153, 1)).isEqualTo(Verdict.DISAGREES);
+        assertAgrees(roundsToReachAll(1000, GossipStyle.PUSH_PULL, 400), 9.153, 0.01);
+        assertThat(roundsToReachAll(1100, GossipStyle.PUSH, 10).judge(9.153, 1))
+                .isEqualTo(Verdict.DISAGREES);
     }
 
     /// Three messages a period for each member. Heartbeats from all to all would be 99.
@@ -117,7 +119,11 @@ class GossipTest {
     void messagesPerMemberDoNotGrowWithTheClusterSize() {
         for (int members : List.of(10, 100)) {
             long[] sent = {0};
-            run(members, new Gossip(1, GossipStyle.PUSH_PULL, SILENCE, Members.PARTITIONS), 5)
+            run(
+                            members,
+                            new Gossip(
+                                    1, GossipStyle.PUSH_PULL, TIMEOUT_DETECTOR, Members.PARTITIONS),
+                            5)
                     .with(world ->
                             world.network()
                                     .install(_ -> {
@@ -138,10 +144,17 @@ class GossipTest {
                         Selector.of(new NodeId("n1")),
                         List.of());
         var gossip =
-                run(6, new Gossip(1, GossipStyle.PUSH_PULL, SILENCE, Members.PARTITIONS), 5)
+                run(
+                                6,
+                                new Gossip(
+                                        1,
+                                        GossipStyle.PUSH_PULL,
+                                        TIMEOUT_DETECTOR,
+                                        Members.PARTITIONS),
+                                5)
                         .at(10_500, cut);
         assertThat(gossip.until(100_000).brief(StatusChanged.class)).isEmpty();
-        var direct = run(6, SILENCE, 5).at(10_500, cut);
+        var direct = run(6, TIMEOUT_DETECTOR, 5).at(10_500, cut);
         assertThat(direct.until(100_000).brief(StatusChanged.class)).isNotEmpty();
     }
 
@@ -150,7 +163,14 @@ class GossipTest {
     @Test
     void aStaleHeartbeatReceivedAfterARestartIsNoSignOfLife() {
         var run =
-                run(6, new Gossip(1, GossipStyle.PUSH_PULL, SILENCE, Members.PARTITIONS), 5)
+                run(
+                                6,
+                                new Gossip(
+                                        1,
+                                        GossipStyle.PUSH_PULL,
+                                        TIMEOUT_DETECTOR,
+                                        Members.PARTITIONS),
+                                5)
                         .at(10_500, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .during(
                                 15_000,

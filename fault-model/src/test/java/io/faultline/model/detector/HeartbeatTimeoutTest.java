@@ -43,12 +43,13 @@ class HeartbeatTimeoutTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 100", "99, 100", "100, 100", "101, 200"})
     void theLookFromAnInstantMayBeThatInstant(long instant, long look) {
-        assertThat(new CheckSchedule(100 * MS).from(instant * MS)).isEqualTo(look * MS);
+        assertThat(new CheckSchedule(100 * MS).firstCheckAtOrAfter(instant * MS))
+                .isEqualTo(look * MS);
     }
 
     @Test
     void withoutAPeriodItLooksAtEveryInstant() {
-        assertThat(new CheckSchedule(0).from(123_456_789)).isEqualTo(123_456_789);
+        assertThat(new CheckSchedule(0).firstCheckAtOrAfter(123_456_789)).isEqualTo(123_456_789);
     }
 
     /// The monitor looks only when the limit is reached, so nothing may change in between.
@@ -60,8 +61,8 @@ class HeartbeatTimeoutTest {
             var limits = timeout(1, 2 + random.nextInt(900), 1000, check).tolerance();
             var looks = new CheckSchedule(check * MS);
             long heard = random.nextInt(1_000_000_000);
-            long suspect = looks.from(heard + limits.suspicion());
-            long failure = looks.from(heard + limits.failure());
+            long suspect = looks.firstCheckAtOrAfter(heard + limits.suspicion());
+            long failure = looks.firstCheckAtOrAfter(heard + limits.failure());
             assertThat(limits.judge(suspect - heard)).isNotEqualTo(ALIVE);
             assertThat(limits.judge(suspect - check * MS - heard)).isEqualTo(ALIVE);
             assertThat(limits.judge(failure - heard)).isEqualTo(CONFIRM);

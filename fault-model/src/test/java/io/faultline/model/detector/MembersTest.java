@@ -64,7 +64,8 @@ class MembersTest {
     }
 
     /// When partitions of n3 were declared failed, and how many at each time.
-    private static TreeMap<Long, Integer> failures(FailureDetector detector, int partitions) {
+    private static TreeMap<Long, Integer> failureCountsByTime(
+            FailureDetector detector, int partitions) {
         var settings =
                 Settings.of(partitions)
                         .topology(
@@ -90,8 +91,8 @@ class MembersTest {
     @MethodSource("detectorsAndViews")
     void detectionTimeOfANodeDoesNotDependOnItsNumberOfShards(
             Function<Members, FailureDetector> detector) {
-        var one = failures(detector.apply(Members.NODES), 10);
-        var three = failures(detector.apply(Members.NODES), 30);
+        var one = failureCountsByTime(detector.apply(Members.NODES), 10);
+        var three = failureCountsByTime(detector.apply(Members.NODES), 30);
         assertThat(one.values()).containsExactly(1);
         assertThat(three.values()).containsExactly(3);
         assertThat(three.keySet()).isEqualTo(one.keySet());
@@ -101,6 +102,7 @@ class MembersTest {
     @MethodSource("detectors")
     void shardsThatAreSeparateMembersAreDeclaredFailedAtDifferentTimes(
             Function<Members, FailureDetector> detector) {
-        assertThat(failures(detector.apply(Members.PARTITIONS), 30)).hasSizeGreaterThan(1);
+        assertThat(failureCountsByTime(detector.apply(Members.PARTITIONS), 30))
+                .hasSizeGreaterThan(1);
     }
 }

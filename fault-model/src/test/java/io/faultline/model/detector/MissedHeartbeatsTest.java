@@ -28,7 +28,7 @@ class MissedHeartbeatsTest {
     }
 
     /// @return when the partition is suspected if nothing more is heard, in milliseconds
-    private static long suspected(MissedHeartbeats detector, long... heard) {
+    private static long suspectedAtMillis(MissedHeartbeats detector, long... heard) {
         var tolerance = detector.tolerance();
         tolerance.begin(0);
         long last = 0;
@@ -41,19 +41,19 @@ class MissedHeartbeatsTest {
 
     @Test
     void aHeartbeatCountsAsMissedAsSoonAsItIsDue() {
-        assertThat(suspected(detector(3, null))).isEqualTo(3000);
-        assertThat(suspected(detector(3, null), 1010)).isEqualTo(4010);
-        assertThat(suspected(detector(3, null), 1990)).isEqualTo(4990);
-        assertThat(suspected(detector(3, null), 1010, 2010, 3010)).isEqualTo(6010);
+        assertThat(suspectedAtMillis(detector(3, null))).isEqualTo(3000);
+        assertThat(suspectedAtMillis(detector(3, null), 1010)).isEqualTo(4010);
+        assertThat(suspectedAtMillis(detector(3, null), 1990)).isEqualTo(4990);
+        assertThat(suspectedAtMillis(detector(3, null), 1010, 2010, 3010)).isEqualTo(6010);
     }
 
     /// They come up to 10 ms apart from whole seconds, then on time, until that is forgotten.
     @Test
     void recentJitterExtendsTheHeartbeatDeadline() {
-        assertThat(suspected(detector(3, null), 1010, 2020, 3015)).isEqualTo(6055);
-        assertThat(suspected(detector(3, null), 1010, 2410, 3010)).isEqualTo(7010);
+        assertThat(suspectedAtMillis(detector(3, null), 1010, 2020, 3015)).isEqualTo(6055);
+        assertThat(suspectedAtMillis(detector(3, null), 1010, 2410, 3010)).isEqualTo(7010);
         var after = LongStream.concat(LongStream.of(1010, 2020), seconds(3, 63)).toArray();
-        assertThat(suspected(detector(3, null), after)).isEqualTo(66_010);
+        assertThat(suspectedAtMillis(detector(3, null), after)).isEqualTo(66_010);
     }
 
     private static LongStream seconds(int from, int to) {
@@ -63,24 +63,25 @@ class MissedHeartbeatsTest {
     /// A heartbeat that is decisive alone has time until it is known how even they are.
     @Test
     void theFirstHeartbeatsGetAGracePeriodUntilTheJitterIsKnown() {
-        assertThat(suspected(detector(1, null))).isEqualTo(2000);
-        assertThat(suspected(detector(1, null), 1010)).isEqualTo(3010);
-        assertThat(suspected(detector(1, null), 1010, 2010)).isEqualTo(3010);
-        assertThat(suspected(detector(1, null), 1010, 2011)).isEqualTo(4011);
+        assertThat(suspectedAtMillis(detector(1, null))).isEqualTo(2000);
+        assertThat(suspectedAtMillis(detector(1, null), 1010)).isEqualTo(3010);
+        assertThat(suspectedAtMillis(detector(1, null), 1010, 2010)).isEqualTo(3010);
+        assertThat(suspectedAtMillis(detector(1, null), 1010, 2011)).isEqualTo(4011);
         var more = LongStream.concat(LongStream.of(1010, 2011), seconds(3, 35)).toArray();
-        assertThat(suspected(detector(1, null), more)).isEqualTo(36_014);
+        assertThat(suspectedAtMillis(detector(1, null), more)).isEqualTo(36_014);
     }
 
     @Test
     void oneHeartbeatResetsTheCountOfConsecutiveMisses() {
-        assertThat(suspected(detector(3, null), 1010, 3010)).isEqualTo(6010);
+        assertThat(suspectedAtMillis(detector(3, null), 1010, 3010)).isEqualTo(6010);
     }
 
     /// Of the periods 1 to 5, those of 2 and 4 were silent; one more is too many.
     @Test
     void nonConsecutiveMissesAddUpWithinTheWindow() {
-        assertThat(suspected(detector(3, 5), 10, 1010, 3010, 5010)).isEqualTo(6010);
-        assertThat(suspected(detector(3, 5), 10, 1010, 2010, 3010, 4010, 5010)).isEqualTo(8010);
+        assertThat(suspectedAtMillis(detector(3, 5), 10, 1010, 3010, 5010)).isEqualTo(6010);
+        assertThat(suspectedAtMillis(detector(3, 5), 10, 1010, 2010, 3010, 4010, 5010))
+                .isEqualTo(8010);
     }
 
     @Test

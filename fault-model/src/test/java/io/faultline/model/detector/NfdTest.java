@@ -16,13 +16,13 @@ class NfdTest {
     private static final HeartbeatSettings EACH_SECOND =
             new HeartbeatSettings(
                     Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, new Coordinator());
-    private static final NfdS BY_CLOCKS = new NfdS(Duration.ofMillis(300), EACH_SECOND);
-    private static final NfdE BY_THOSE_BEFORE = new NfdE(Duration.ofMillis(300), 10, EACH_SECOND);
-    private static final Bertier LEARNING =
+    private static final NfdS NFD_S = new NfdS(Duration.ofMillis(300), EACH_SECOND);
+    private static final NfdE NFD_E = new NfdE(Duration.ofMillis(300), 10, EACH_SECOND);
+    private static final Bertier BERTIER =
             new Bertier(0.1, 4, 10, Duration.ofMillis(500), EACH_SECOND);
 
     /// Heartbeats of the periods from 1 on, each so many milliseconds late; none if negative.
-    private static Tolerance heard(HeartbeatDetector detector, long clock, int... late) {
+    private static Tolerance afterHeartbeats(HeartbeatDetector detector, long clock, int... late) {
         var tolerance = detector.tolerance();
         tolerance.begin(0);
         for (int i = 1; i <= late.length; i++) {
@@ -40,33 +40,33 @@ class NfdTest {
     /// The second is due at 2 s, and may come until 2.3 s; the first came at 1.2 s.
     @Test
     void aLateHeartbeatDoesNotPostponeTheNextDeadline() {
-        assertThat(millis(heard(BY_CLOCKS, 0, 200))).isEqualTo(1100);
-        assertThat(millis(heard(BY_CLOCKS, 0, 10))).isEqualTo(1290);
+        assertThat(millis(afterHeartbeats(NFD_S, 0, 200))).isEqualTo(1100);
+        assertThat(millis(afterHeartbeats(NFD_S, 0, 10))).isEqualTo(1290);
     }
 
     @Test
     void aHeartbeatThatIsNoLongerFreshProvesNothing() {
-        assertThat(heard(BY_CLOCKS, 0, 1400).judge(0)).isEqualTo(Finding.CONFIRM);
-        assertThat(heard(BY_CLOCKS, 0, 1299).judge(0)).isEqualTo(Finding.ALIVE);
+        assertThat(afterHeartbeats(NFD_S, 0, 1400).judge(0)).isEqualTo(Finding.CONFIRM);
+        assertThat(afterHeartbeats(NFD_S, 0, 1299).judge(0)).isEqualTo(Finding.ALIVE);
     }
 
     @Test
     void clockSkewMisleadsNfdSButNotNfdE() {
-        assertThat(heard(BY_CLOCKS, -1500, 10, 10).judge(0)).isEqualTo(Finding.CONFIRM);
-        assertThat(heard(BY_THOSE_BEFORE, -1500, 10, 10).judge(0)).isEqualTo(Finding.ALIVE);
+        assertThat(afterHeartbeats(NFD_S, -1500, 10, 10).judge(0)).isEqualTo(Finding.CONFIRM);
+        assertThat(afterHeartbeats(NFD_E, -1500, 10, 10).judge(0)).isEqualTo(Finding.ALIVE);
     }
 
     /// All were 100 ms late, so the sixth is expected at 6.1 s.
     @Test
     void nfdEEstimatesTheNextArrivalFromRecentDelays() {
-        assertThat(millis(heard(BY_THOSE_BEFORE, 0, 100, 100, 100, 100, 100))).isEqualTo(1300);
-        assertThat(millis(heard(BY_THOSE_BEFORE, 0, 100, -1, 100, -1, 100))).isEqualTo(1300);
-        assertThat(millis(heard(BY_THOSE_BEFORE, 0, 0, 0, 0, 0, 500))).isEqualTo(900);
+        assertThat(millis(afterHeartbeats(NFD_E, 0, 100, 100, 100, 100, 100))).isEqualTo(1300);
+        assertThat(millis(afterHeartbeats(NFD_E, 0, 100, -1, 100, -1, 100))).isEqualTo(1300);
+        assertThat(millis(afterHeartbeats(NFD_E, 0, 0, 0, 0, 0, 500))).isEqualTo(900);
     }
 
     @Test
     void anOutOfOrderHeartbeatDoesNotChangeTheEstimate() {
-        var tolerance = heard(BY_THOSE_BEFORE, 0, 100, 100, 100);
+        var tolerance = afterHeartbeats(NFD_E, 0, 100, 100, 100);
         tolerance.heard(3500 * MS, 2, 2000 * MS);
         assertThat(millis(tolerance)).isEqualTo(900);
     }
@@ -78,9 +78,9 @@ class NfdTest {
         for (int i = 0; i < irregular.length; i++) {
             irregular[i] = i % 2 * 200;
         }
-        assertThat(millis(heard(LEARNING, 0))).isEqualTo(2000);
-        assertThat(millis(heard(LEARNING, 0, regular))).isEqualTo(1000);
-        assertThat(millis(heard(LEARNING, 0, irregular))).isBetween(1250L, 1350L);
+        assertThat(millis(afterHeartbeats(BERTIER, 0))).isEqualTo(2000);
+        assertThat(millis(afterHeartbeats(BERTIER, 0, regular))).isEqualTo(1000);
+        assertThat(millis(afterHeartbeats(BERTIER, 0, irregular))).isBetween(1250L, 1350L);
     }
 
     /// After two lost heartbeats, each a second late, it bears the loss of one.
@@ -90,7 +90,7 @@ class NfdTest {
         var lossy = new int[20];
         lossy[3] = -1;
         lossy[9] = -1;
-        assertThat(millis(heard(LEARNING, 0, regular))).isLessThan(2000);
-        assertThat(millis(heard(LEARNING, 0, lossy))).isBetween(2000L, 2300L);
+        assertThat(millis(afterHeartbeats(BERTIER, 0, regular))).isLessThan(2000);
+        assertThat(millis(afterHeartbeats(BERTIER, 0, lossy))).isBetween(2000L, 2300L);
     }
 }

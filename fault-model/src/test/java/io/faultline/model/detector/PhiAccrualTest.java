@@ -19,7 +19,7 @@ import java.util.Optional;
 class PhiAccrualTest {
 
     private static final long MS = 1_000_000;
-    private static final Duration EVER = Duration.ofDays(36_500);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
 
     private static PhiAccrual detector(
             double threshold, IntervalModel model, int window, int pause, Duration longest) {
@@ -58,8 +58,10 @@ class PhiAccrualTest {
         "12, 7.03448, 6.29212",
     })
     void aThresholdIsAQuantile(double phi, double normal, double logistic) {
-        assertThat(IntervalModel.NORMAL.reach(phi).of(0, 1)).isCloseTo(normal, within(1e-5));
-        assertThat(IntervalModel.LOGISTIC.reach(phi).of(0, 1)).isCloseTo(logistic, within(1e-5));
+        assertThat(IntervalModel.NORMAL.timeoutFunction(phi).timeoutNanos(0, 1))
+                .isCloseTo(normal, within(1e-5));
+        assertThat(IntervalModel.LOGISTIC.timeoutFunction(phi).timeoutNanos(0, 1))
+                .isCloseTo(logistic, within(1e-5));
     }
 
     /// With the defaults of Akka Cluster: threshold 8, deviation 100 ms, pause 3 s.
@@ -86,12 +88,13 @@ class PhiAccrualTest {
     void theFalseSuspicionRateMatchesTheThreshold(int window, double expected) {
         int heartbeats = 1_000_000;
         double z = 2.576 * Math.sqrt(expected / heartbeats);
-        assertThat(mistakes(window, heartbeats)).isCloseTo(expected, within(z));
-        assertThat(Math.abs(mistakes(window / 2, heartbeats) - expected)).isGreaterThan(z);
+        assertThat(falseSuspicionRate(window, heartbeats)).isCloseTo(expected, within(z));
+        assertThat(Math.abs(falseSuspicionRate(window / 2, heartbeats) - expected))
+                .isGreaterThan(z);
     }
 
-    private static double mistakes(int window, int heartbeats) {
-        var tolerance = detector(2, IntervalModel.EXPONENTIAL, window, 0, EVER).tolerance();
+    private static double falseSuspicionRate(int window, int heartbeats) {
+        var tolerance = detector(2, IntervalModel.EXPONENTIAL, window, 0, FOREVER).tolerance();
         var random = new RandomStreams(11).stream("intervals");
         var law = new Exponential(1e9);
         tolerance.begin(0);

@@ -36,8 +36,8 @@ import java.util.OptionalLong;
 /// are in step, so P1 is asked at 60 s.
 class ProbeTest {
 
-    private static final Duration FIVE = Duration.ofSeconds(5);
-    private static final long GONE = 58_000;
+    private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
+    private static final long FAULT_AT_MILLIS = 58_000;
     private static final Fault KILLED = new Crash(TestRun.partitions(1), Selector.NOBODY);
     private static final Fault LOST =
             new FailureTrace(
@@ -45,9 +45,9 @@ class ProbeTest {
 
     private static Probe probe(Watch watch, ClosedConnection closed, boolean secondOpinion) {
         return new Probe(
-                FIVE,
+                FIVE_SECONDS,
                 Pace.AFTER_QUESTION,
-                FIVE,
+                FIVE_SECONDS,
                 3,
                 0,
                 Duration.ZERO,
@@ -63,37 +63,38 @@ class ProbeTest {
     }
 
     /// How long after the fault P1 is taken to be in a state, in seconds.
-    private static OptionalLong until(PartitionStatus status, FailureDetector detector, Fault how) {
-        var run = run(detector).at(GONE, how).until(200_000);
+    private static OptionalLong secondsUntilStatus(
+            PartitionStatus status, FailureDetector detector, Fault how) {
+        var run = run(detector).at(FAULT_AT_MILLIS, how).until(200_000);
         return run.trace().stream()
                 .filter(seen ->
                         seen.what() instanceof StatusChanged change
                                 && change.partition().equals(new PartitionId(1))
                                 && change.to() == status)
-                .mapToLong(seen -> Math.round((seen.time().nanos() / 1e6 - GONE) / 1e3))
+                .mapToLong(seen -> Math.round((seen.time().nanos() / 1e6 - FAULT_AT_MILLIS) / 1e3))
                 .findFirst();
     }
 
-    private static OptionalLong failed(FailureDetector detector, Fault how) {
-        return until(PartitionStatus.FAILED, detector, how);
+    private static OptionalLong secondsUntilFailed(FailureDetector detector, Fault how) {
+        return secondsUntilStatus(PartitionStatus.FAILED, detector, how);
     }
 
     @Test
     void aRefusedProbeFailsWithoutWaitingForTheTimeout() {
         var patient = probe(new Coordinator(), ClosedConnection.UNNOTICED, false);
         var refused = probe(new Coordinator(), ClosedConnection.REFUSED, false);
-        assertThat(failed(patient, KILLED)).hasValue(17);
-        assertThat(failed(refused, KILLED)).hasValue(12);
-        assertThat(failed(refused, LOST)).hasValue(17);
+        assertThat(secondsUntilFailed(patient, KILLED)).hasValue(17);
+        assertThat(secondsUntilFailed(refused, KILLED)).hasValue(12);
+        assertThat(secondsUntilFailed(refused, LOST)).hasValue(17);
     }
 
     @Test
     void aClosedConnectionTriggersAProbe() {
         var once =
                 new Probe(
-                        FIVE,
+                        FIVE_SECONDS,
                         Pace.AFTER_ANSWER,
-                        FIVE,
+                        FIVE_SECONDS,
                         1,
                         0,
                         Duration.ZERO,
@@ -102,16 +103,16 @@ class ProbeTest {
                         Duration.ZERO,
                         ClosedConnection.ASKED,
                         false);
-        assertThat(failed(once, KILLED)).hasValue(5);
-        assertThat(failed(once, LOST)).hasValue(7);
+        assertThat(secondsUntilFailed(once, KILLED)).hasValue(5);
+        assertThat(secondsUntilFailed(once, LOST)).hasValue(7);
     }
 
     /// The last question takes twice as long, and two accuse P1 then.
     @Test
     void withASecondOpinionAnotherShardSendsTheLastProbeAndAlsoAccuses() {
         var two = probe(new FullMesh(2, Optional.empty()), ClosedConnection.REFUSED, true);
-        assertThat(failed(two, LOST)).hasValue(22);
-        assertThat(failed(two, KILLED)).hasValue(12);
+        assertThat(secondsUntilFailed(two, LOST)).hasValue(22);
+        assertThat(secondsUntilFailed(two, KILLED)).hasValue(12);
     }
 
     /// Only P0 and P1 do not reach each other.
@@ -122,8 +123,10 @@ class ProbeTest {
                         Selector.of(new NodeId("n0")), Selector.of(new NodeId("n1")), List.of());
         var alone = probe(new FullMesh(1, Optional.empty()), ClosedConnection.UNNOTICED, false);
         var helped = probe(new FullMesh(1, Optional.empty()), ClosedConnection.UNNOTICED, true);
-        assertThat(run(alone).at(GONE, cut).until(200_000).brief(StatusChanged.class)).isNotEmpty();
-        assertThat(run(helped).at(GONE, cut).until(200_000).brief(StatusChanged.class)).isEmpty();
+        assertThat(run(alone).at(FAULT_AT_MILLIS, cut).until(200_000).brief(StatusChanged.class))
+                .isNotEmpty();
+        assertThat(run(helped).at(FAULT_AT_MILLIS, cut).until(200_000).brief(StatusChanged.class))
+                .isEmpty();
     }
 
     @Test
@@ -135,25 +138,26 @@ class ProbeTest {
                         Duration.ofSeconds(60));
         var connections =
                 new Connections(patient, Connections.Verdict.SUSPECTED, new Constant(3e9));
-        assertThat(until(PartitionStatus.SUSPECTED, connections, KILLED)).hasValue(3);
-        assertThat(failed(connections, KILLED)).hasValue(63);
-        assertThat(until(PartitionStatus.SUSPECTED, connections, LOST)).hasValue(17);
-        assertThat(failed(connections, LOST)).hasValue(77);
+        assertThat(secondsUntilStatus(PartitionStatus.SUSPECTED, connections, KILLED)).hasValue(3);
+        assertThat(secondsUntilFailed(connections, KILLED)).hasValue(63);
+        assertThat(secondsUntilStatus(PartitionStatus.SUSPECTED, connections, LOST)).hasValue(17);
+        assertThat(secondsUntilFailed(connections, LOST)).hasValue(77);
     }
 
     @Test
     void suspicionOnClosedConnectionsIsRejectedWithAGossipDetector() {
         assertThatThrownBy(() ->
                         new Connections(
-                                new Gossip(1, GossipStyle.PUSH, silence(), Members.NODES),
+                                new Gossip(1, GossipStyle.PUSH, timeoutDetector(), Members.NODES),
                                 Connections.Verdict.SUSPECTED,
                                 new Constant(0)))
                 .hasMessageContaining(
                         "verdict: suspected requires silence to be a heartbeat or probe detector");
     }
 
-    private static HeartbeatTimeout silence() {
-        return new HeartbeatTimeout(Duration.ofSeconds(1), FIVE, FIVE, Duration.ofMillis(100));
+    private static HeartbeatTimeout timeoutDetector() {
+        return new HeartbeatTimeout(
+                Duration.ofSeconds(1), FIVE_SECONDS, FIVE_SECONDS, Duration.ofMillis(100));
     }
 
     /// Watchers that have missed P1 learn of each other with the next question of one of them, and
@@ -163,13 +167,13 @@ class ProbeTest {
         var votes =
                 new Votes(
                         Duration.ofMinutes(1),
-                        FIVE,
+                        FIVE_SECONDS,
                         VoteClock.RECEIVER,
                         true,
                         new Constant(0),
                         Votes.Way.WITH_QUESTIONS);
         var probe = probe(new Majority(Optional.of(votes)), ClosedConnection.UNNOTICED, false);
-        assertThat(failed(probe, LOST).orElseThrow()).isBetween(17L, 22L);
+        assertThat(secondsUntilFailed(probe, LOST).orElseThrow()).isBetween(17L, 22L);
         for (int cutOff : List.of(2, 3)) {
             var others = List.of(new NodeId("n0"), new NodeId("n2"), new NodeId("n3"));
             var cut =
@@ -177,7 +181,7 @@ class ProbeTest {
                             Selector.of(others.subList(0, cutOff)),
                             Selector.of(new NodeId("n1")),
                             List.of());
-            assertThat(failed(probe, cut).isPresent()).isEqualTo(cutOff == 3);
+            assertThat(secondsUntilFailed(probe, cut).isPresent()).isEqualTo(cutOff == 3);
         }
     }
 }

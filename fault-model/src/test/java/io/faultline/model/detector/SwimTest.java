@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 class SwimTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final Duration EVER = Duration.ofDays(36_500);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
 
     /// Questions once a second to anybody; answers only, no gossip.
     private static final Swim PLAIN =
@@ -80,16 +80,16 @@ class SwimTest {
         return Stream.concat(
                         IntStream.range(0, world.hosts().size())
                                 .mapToObj(rank ->
-                                        GroupMember.of(
+                                        GroupMember.memberFor(
                                                 SwimMember.class,
                                                 new PartitionId(rank),
                                                 world.hosts().get(rank))),
-                        Stream.of(SwimMember.on(world.coordinator().host())))
+                        Stream.of(SwimMember.memberOn(world.coordinator().host())))
                 .toList();
     }
 
     /// Seconds from the crash of one member until any other takes it to be dead.
-    private static double found(TestRun run, int crash) {
+    private static double detectionSeconds(TestRun run, int crash) {
         var members = members(run.world());
         run.at(crash, new Crash(TestRun.partitions(0), Selector.NOBODY)).until(crash);
         run.simulation()
@@ -107,17 +107,17 @@ class SwimTest {
     void crashDetectionTimeMatchesTheClosedForm() {
         double expected = 1 / (1 - Math.pow(1 - 1 / 31.0, 31));
         assertThat(expected).isCloseTo(1.56707, within(1e-5));
-        agrees(periods(32, PRECISE ? 16_000 : 500), expected, PRECISE ? 0.015 : 0.09);
-        assertThat(periods(3, 100).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
+        assertAgrees(periodsToDetect(32, PRECISE ? 16_000 : 500), expected, PRECISE ? 0.015 : 0.09);
+        assertThat(periodsToDetect(3, 100).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
     /// It crashes in the middle of a period, and is taken to be dead at the end of the one in which
     /// it was asked.
-    private static Replications periods(int members, int count) {
+    private static Replications periodsToDetect(int members, int count) {
         return Replications.of(
                 count,
                 members,
-                seed -> Math.round(found(run(members, PLAIN, 0, 0, seed), 2500) - 0.5));
+                seed -> Math.round(detectionSeconds(run(members, PLAIN, 0, 0, seed), 2500) - 0.5));
     }
 
     /// Members begin at different times, and a suspicion stands for five periods, for each power of
@@ -129,13 +129,13 @@ class SwimTest {
         var four = RecordCopier.in(PLAIN, "suspicion", 4);
         double expected = 0.99671 + 1 + 5 * 2.107;
         assertThat(expected).isCloseTo(12.53, within(0.01));
-        agrees(confirmed(five, PRECISE ? 1000 : 30), expected, PRECISE ? 0.01 : 0.05);
-        assertThat(confirmed(four, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
+        assertAgrees(confirmationTimes(five, PRECISE ? 1000 : 30), expected, PRECISE ? 0.01 : 0.05);
+        assertThat(confirmationTimes(four, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
-    private static Replications confirmed(Swim swim, int count) {
+    private static Replications confirmationTimes(Swim swim, int count) {
         return Replications.of(
-                count, 7, seed -> found(run(128, swim, 0, 1_000_000_000, seed), 3000));
+                count, 7, seed -> detectionSeconds(run(128, swim, 0, 1_000_000_000, seed), 3000));
     }
 
     private record Traffic(double mistakes, double messages) {}
@@ -161,10 +161,10 @@ class SwimTest {
                 .isCloseTo(messages, within(1e-4));
         int periods = PRECISE ? 400 : 50;
         var runs = traffic(loss, helpers, periods, helpers);
-        agrees(Replications.of(runs, Traffic::messages), messages, PRECISE ? 0.005 : 0.02);
+        assertAgrees(Replications.of(runs, Traffic::messages), messages, PRECISE ? 0.005 : 0.02);
         if (mistakes > 1e-3) { // The others need more runs.
             var found = Replications.of(runs, Traffic::mistakes);
-            agrees(found, mistakes, PRECISE ? 0.05 : 0.15);
+            assertAgrees(found, mistakes, PRECISE ? 0.05 : 0.15);
             var more = traffic(loss, helpers + 1, Math.max(30, periods / 10), helpers + 1);
             assertThat(Replications.of(more, Traffic::mistakes).judge(mistakes, 1))
                     .isEqualTo(Verdict.DISAGREES);
@@ -178,7 +178,7 @@ class SwimTest {
     @Tag("slow")
     void theFalsePositiveRateMatchesTheClosedFormAtLowPacketLoss(
             double loss, int helpers, double mistakes) {
-        areAsMany(loss, helpers, mistakes, 8000, 0.05);
+        assertMistakeRate(loss, helpers, mistakes, 8000, 0.05);
     }
 
     /// Where a fifth of all messages are lost, mistakes are a hundred times as many, and a bias of
@@ -186,15 +186,15 @@ class SwimTest {
     @Test
     @Tag("slow")
     void theFalsePositiveRateMatchesTheClosedFormAtHighPacketLoss() {
-        areAsMany(0.2, 3, 0.36 * Math.pow(1 - 0.4096, 3), 2000, 0.01);
+        assertMistakeRate(0.2, 3, 0.36 * Math.pow(1 - 0.4096, 3), 2000, 0.01);
     }
 
     /// Negative control: a tenth more mistakes.
-    private static void areAsMany(
+    private static void assertMistakeRate(
             double loss, int helpers, double mistakes, int periods, double precision) {
         var found =
                 Replications.of(traffic(loss, helpers, periods, 10 + helpers), Traffic::mistakes);
-        agrees(found, mistakes, precision);
+        assertAgrees(found, mistakes, precision);
         assertThat(found.judge(mistakes * 1.1, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
@@ -221,7 +221,7 @@ class SwimTest {
                 });
     }
 
-    private static void agrees(Replications estimate, double expected, double precision) {
+    private static void assertAgrees(Replications estimate, double expected, double precision) {
         assertThat(estimate.judge(expected, precision))
                 .as(estimate + " instead of " + expected)
                 .isEqualTo(Verdict.AGREES);
@@ -237,11 +237,11 @@ class SwimTest {
     }
 
     /// Nobody asks anything; a word goes on once a second.
-    private static Swim talking(int fanOut, double loss) {
+    private static Swim gossipOnly(int fanOut, double loss) {
         return RecordCopier.in(
                 PLAIN,
                 "heartbeat",
-                EVER,
+                FOREVER,
                 "gossip",
                 Duration.ofSeconds(1),
                 "fanOut",
@@ -251,12 +251,12 @@ class SwimTest {
     }
 
     /// @param rounds until the last one heard of it
-    /// @param heard how many did
-    /// @param told how often it was told
-    private record Spread(double rounds, int heard, long told) {}
+    /// @param informedMembers how many did
+    /// @param messagesSent how often it was told
+    private record Spread(double rounds, int informedMembers, long messagesSent) {}
 
     /// One member hears that another is dead, of whom nobody asks anything any more.
-    private static Spread spread(int members, Swim swim, long seed) {
+    private static Spread spreadRumour(int members, Swim swim, long seed) {
         var run = run(members + 1, swim, 0, 0, seed);
         var all = members(run.world()).subList(1, members + 1);
         long[] told = {0};
@@ -292,13 +292,15 @@ class SwimTest {
     @Tag("slow")
     void roundsToDisseminateAnUpdateMatchTheMarkovChain(int members, double expected) {
         int count = PRECISE ? 4000 : 150;
-        agrees(rounds(members, 1, count), expected, PRECISE ? 0.007 : 0.03);
-        assertThat(rounds(members, 2, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
+        assertAgrees(roundsToSpread(members, 1, count), expected, PRECISE ? 0.007 : 0.03);
+        assertThat(roundsToSpread(members, 2, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
-    private static Replications rounds(int members, int fanOut, int count) {
+    private static Replications roundsToSpread(int members, int fanOut, int count) {
         return Replications.of(
-                count, members, seed -> spread(members, talking(fanOut, 0), seed).rounds());
+                count,
+                members,
+                seed -> spreadRumour(members, gossipOnly(fanOut, 0), seed).rounds());
     }
 
     /// How many never hear of it, and how often each is told: table 2 of Demers et al., _Epidemic
@@ -311,21 +313,22 @@ class SwimTest {
             int k, double residue, double traffic) {
         int members = 1000;
         var runs = rumours(k, PRECISE ? 60 : 12);
-        double missed = 1 - mean(runs, Spread::heard) / members;
+        double missed = 1 - mean(runs, Spread::informedMembers) / members;
         assertThat(missed).isCloseTo(residue, within(residue * (PRECISE ? 0.1 : 0.25)));
-        assertThat(mean(runs, Spread::told) / members).isCloseTo(traffic, within(traffic * 0.1));
+        assertThat(mean(runs, Spread::messagesSent) / members)
+                .isCloseTo(traffic, within(traffic * 0.1));
         var next = rumours(k + 1, 12);
-        assertThat(1 - mean(next, Spread::heard) / members).isLessThan(residue * 0.6);
+        assertThat(1 - mean(next, Spread::informedMembers) / members).isLessThan(residue * 0.6);
     }
 
     private static List<Spread> rumours(int k, int count) {
-        return Replications.run(count, k, seed -> spread(1000, talking(1, 1.0 / k), seed));
+        return Replications.run(count, k, seed -> spreadRumour(1000, gossipOnly(1, 1.0 / k), seed));
     }
 
     private static double mean(List<Spread> runs, ToDoubleFunction<Spread> number) {
         // A word that is lost at once, since the first one loses interest, spreads nowhere.
         return runs.stream()
-                .filter(run -> run.heard() > 20)
+                .filter(run -> run.informedMembers() > 20)
                 .mapToDouble(number)
                 .average()
                 .orElse(0);
@@ -341,16 +344,16 @@ class SwimTest {
         int members = PRECISE ? 1000 : 200;
         int fanOut = PRECISE ? 8 : 6;
         double expected = Math.exp(-Math.exp(Math.log(members) - fanOut));
-        assertThat(all(members, fanOut, 2, PRECISE ? 600 : 150))
+        assertThat(fullCoverageRate(members, fanOut, 2, PRECISE ? 600 : 150))
                 .isCloseTo(expected, within(PRECISE ? 0.06 : 0.13));
-        assertThat(all(members, fanOut, 1, 50)).isLessThan(expected / 2);
+        assertThat(fullCoverageRate(members, fanOut, 1, 50)).isLessThan(expected / 2);
     }
 
     /// @param factor twice as many are told in all with 2 as with 1
-    private static double all(int members, int fanOut, int factor, int count) {
-        var swim = RecordCopier.in(talking(fanOut, 0), "interest", new Counted(factor));
-        return Replications.run(count, 5, seed -> spread(members, swim, seed)).stream()
-                .mapToInt(run -> run.heard() == members ? 1 : 0)
+    private static double fullCoverageRate(int members, int fanOut, int factor, int count) {
+        var swim = RecordCopier.in(gossipOnly(fanOut, 0), "interest", new Counted(factor));
+        return Replications.run(count, 5, seed -> spreadRumour(members, swim, seed)).stream()
+                .mapToInt(run -> run.informedMembers() == members ? 1 : 0)
                 .average()
                 .orElseThrow();
     }
@@ -361,7 +364,7 @@ class SwimTest {
     /// @param messages how many were sent
     private record Anomalies(long mistakes, long messages) {}
 
-    private static Swim guarded(int health, int longest, boolean buddy) {
+    private static Swim withLifeguard(int health, int longest, boolean buddy) {
         return new Swim(
                 Duration.ofSeconds(1),
                 Duration.ofMillis(500),
@@ -378,13 +381,13 @@ class SwimTest {
     }
 
     /// Without Lifeguard, with each of its extensions alone, and with all.
-    private static final List<Swim> EXTENSIONS =
+    private static final List<Swim> LIFEGUARD_VARIANTS =
             List.of(
-                    guarded(1, 1, false),
-                    guarded(1, 1, true),
-                    guarded(8, 1, false),
-                    guarded(1, 6, false),
-                    guarded(8, 6, true));
+                    withLifeguard(1, 1, false),
+                    withLifeguard(1, 1, true),
+                    withLifeguard(8, 1, false),
+                    withLifeguard(1, 6, false),
+                    withLifeguard(8, 6, true));
 
     /// Some members neither get nor send anything for a while, again and again, but their time goes
     /// on: they find everybody else silent.
@@ -394,7 +397,7 @@ class SwimTest {
         var run = run(members, swim, 0, 1_000_000_000, 3);
         long[] sent = {0};
         long[] mistakes = {0};
-        count(run, sent);
+        countMessages(run, sent);
         var nodes = run.world().hosts().subList(0, slow).stream().map(node -> node.id()).toList();
         members(run.world())
                 .forEach(member ->
@@ -425,7 +428,7 @@ class SwimTest {
     @Tag("slow")
     void lifeguardReducesFalsePositivesAtLeastTenfold() {
         var both =
-                Stream.of(guarded(1, 1, false), guarded(8, 6, true))
+                Stream.of(withLifeguard(1, 1, false), withLifeguard(8, 6, true))
                         .parallel()
                         .map(SwimTest::anomalies)
                         .toList();
@@ -440,7 +443,7 @@ class SwimTest {
     @Test
     @Tag("slow")
     void lifeguardExtensionsRankByFalsePositivesAsPublished() {
-        assertThat(EXTENSIONS.stream().map(swim -> anomalies(swim).mistakes()))
+        assertThat(LIFEGUARD_VARIANTS.stream().map(swim -> anomalies(swim).mistakes()))
                 .isSortedAccordingTo(Comparator.reverseOrder());
     }
 
@@ -452,29 +455,29 @@ class SwimTest {
     @Test
     @Tag("slow")
     void theMessageOverheadOfLifeguardExtensionsIsAsPublished() {
-        double plain = messages(EXTENSIONS.getFirst());
-        assertThat(EXTENSIONS.stream().skip(1).map(swim -> messages(swim) / plain))
+        double plain = messageCount(LIFEGUARD_VARIANTS.getFirst());
+        assertThat(LIFEGUARD_VARIANTS.stream().skip(1).map(swim -> messageCount(swim) / plain))
                 .usingElementComparator(
                         (found, published) -> Math.abs(found - published) < 0.1 ? 0 : 1)
                 .containsExactly(1.0007, 0.9846, 1.1131, 1.1059);
     }
 
-    private static long messages(Swim swim) {
+    private static long messageCount(Swim swim) {
         long sent = 0;
         for (int slow : List.of(4, 16, 32)) {
             for (int lasts : List.of(128, 512, 2048, 8192, 32_768)) {
                 for (int pause : List.of(64, 1024, 16_384)) {
-                    sent += messages(swim, slow, lasts, pause);
+                    sent += messageCount(swim, slow, lasts, pause);
                 }
             }
         }
         return sent;
     }
 
-    private static long messages(Swim swim, int slow, int lasts, int pause) {
+    private static long messageCount(Swim swim, int slow, int lasts, int pause) {
         var run = run(128, swim, 0, 1_000_000_000, 3);
         long[] sent = {0};
-        count(run, sent);
+        countMessages(run, sent);
         var nodes = run.world().hosts().subList(0, slow).stream().map(node -> node.id()).toList();
         int end = 10_000;
         for (; end < 130_000; end += lasts + pause) {
@@ -485,7 +488,7 @@ class SwimTest {
     }
 
     /// Counts what members tell each other.
-    private static void count(TestRun run, long[] sent) {
+    private static void countMessages(TestRun run, long[] sent) {
         run.with(world ->
                 world.network()
                         .install(envelope -> {

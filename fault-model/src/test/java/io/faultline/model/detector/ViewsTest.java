@@ -62,7 +62,9 @@ class ViewsTest {
                 new TestRun(
                                 Settings.of(5)
                                         .with(GroupOfViews.withTolerance(2))
-                                        .protocol("leadership", Orders.by(Precedence.SORTED_ID)))
+                                        .protocol(
+                                                "leadership",
+                                                Orders.viewOrder(Precedence.SORTED_ID)))
                         .during(1010, 1050, new Crash(List.of(), Selector.of(all)))
                         .until(5000);
         assertThat(run.trace().all(ViewInstalled.class).filter(it -> it.joined().size() == 5))
@@ -76,7 +78,7 @@ class ViewsTest {
         return new TestRun(
                         Settings.of(members)
                                 .with(GroupOfViews.withTolerance(2))
-                                .protocol("leadership", Orders.by(Precedence.SORTED_ID)))
+                                .protocol("leadership", Orders.viewOrder(Precedence.SORTED_ID)))
                 .during(1000, 10_000, new NetworkSplit(List.of(side), false, List.of()))
                 .until(20_000);
     }

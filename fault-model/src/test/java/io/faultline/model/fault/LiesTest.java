@@ -31,7 +31,7 @@ class LiesTest {
         return new Crash(List.of(), nodes(node));
     }
 
-    private static boolean isFound(TestRun run) {
+    private static boolean isP3DeclaredFailed(TestRun run) {
         return run.trace()
                 .all(StatusChanged.class)
                 .anyMatch(it -> it.partition().equals(P3) && it.to() == PartitionStatus.FAILED);
@@ -47,10 +47,10 @@ class LiesTest {
     @Test
     void oneLiarHidesACrashFromAMonitorOfHeartbeats() {
         var run = coverUp(Settings.of(7).withHeartbeats());
-        assertThat(isFound(run)).isFalse();
+        assertThat(isP3DeclaredFailed(run)).isFalse();
         assertThat(run.count(FaultTookEffect.class)).isEqualTo(2);
         assertThat(
-                        isFound(
+                        isP3DeclaredFailed(
                                 new TestRun(Settings.of(7).withHeartbeats())
                                         .at(1200, crash(3))
                                         .until(30_000)))
@@ -59,10 +59,11 @@ class LiesTest {
 
     @Test
     void oneLiarCannotHideACrashFromMembersThatAgreeOnViews() {
-        assertThat(isFound(coverUp(Settings.of(7).with(GroupOfViews.withTolerance(2))))).isTrue();
+        assertThat(isP3DeclaredFailed(coverUp(Settings.of(7).with(GroupOfViews.withTolerance(2)))))
+                .isTrue();
     }
 
-    private static TestRun votes(int... liars) {
+    private static TestRun runWithLyingVotes(int... liars) {
         return new TestRun(Settings.of(7).with(GroupOfViews.withTolerance(2)))
                 .at(500, new LyingVotes(nodes(liars), 1))
                 .until(5000);
@@ -70,12 +71,12 @@ class LiesTest {
 
     @Test
     void threeLiarsOfSevenCannotEvictAMember() {
-        assertThat(votes(4, 5, 6).count(ViewInstalled.class)).isZero();
+        assertThat(runWithLyingVotes(4, 5, 6).count(ViewInstalled.class)).isZero();
     }
 
     @Test
     void fourLiarsOfSevenCanEvictAHealthyMember() {
-        assertThat(votes(3, 4, 5, 6).trace().all(ViewInstalled.class))
+        assertThat(runWithLyingVotes(3, 4, 5, 6).trace().all(ViewInstalled.class))
                 .anyMatch(it -> it.left().equals(List.of(new NodeId("n0"))));
     }
 }

@@ -31,13 +31,13 @@ class RolesTest {
     }
 
     /// Whether `zk1` leads after it has shown something.
-    private static boolean leads(RoleRule rule, Observed... shown) {
+    private static boolean isLeaderAfter(RoleRule rule, Observed... shown) {
         var cast = new Roles(Map.of("leader", rule)).new Cast();
         for (var what : shown) {
-            cast.see(new Trace.Entry(0, SimTime.ZERO, "zk1", what, Trace.NO_CAUSE));
+            cast.observe(new Trace.Entry(0, SimTime.ZERO, "zk1", what, Trace.NO_CAUSE));
         }
-        assertThat(cast.isPlayed("leader", "zk2")).isFalse();
-        return cast.isPlayed("leader", "zk1");
+        assertThat(cast.hasRole("leader", "zk2")).isFalse();
+        return cast.hasRole("leader", "zk1");
     }
 
     private static Printed line(String text) {
@@ -47,33 +47,35 @@ class RolesTest {
     @Test
     void aProgramHasARoleWhileItsPortIsOpen() {
         var rule = rule(PORT);
-        assertThat(leads(rule, new PortOpened(2181))).isFalse();
-        assertThat(leads(rule, new PortOpened(2888))).isTrue();
-        assertThat(leads(rule, new PortOpened(2888), new PortClosed(2888))).isFalse();
+        assertThat(isLeaderAfter(rule, new PortOpened(2181))).isFalse();
+        assertThat(isLeaderAfter(rule, new PortOpened(2888))).isTrue();
+        assertThat(isLeaderAfter(rule, new PortOpened(2888), new PortClosed(2888))).isFalse();
     }
 
     @Test
     void aProgramHasARoleFromTheStartLogLineUntilTheEndLogLine() {
         var rule = rule(Optional.empty(), "/^I lead/", "I follow");
-        assertThat(leads(rule, line("Do I lead?"))).isFalse();
-        assertThat(leads(rule, line("I lead now"), line("still"))).isTrue();
-        assertThat(leads(rule, line("I lead now"), line("I follow"))).isFalse();
+        assertThat(isLeaderAfter(rule, line("Do I lead?"))).isFalse();
+        assertThat(isLeaderAfter(rule, line("I lead now"), line("still"))).isTrue();
+        assertThat(isLeaderAfter(rule, line("I lead now"), line("I follow"))).isFalse();
     }
 
     @Test
     void aRuleWithAPortAndALogLineRequiresBoth() {
         var rule = rule(PORT, "lead");
-        assertThat(leads(rule, new PortOpened(2888))).isFalse();
-        assertThat(leads(rule, line("lead"))).isFalse();
-        assertThat(leads(rule, line("lead"), new PortOpened(2888))).isTrue();
+        assertThat(isLeaderAfter(rule, new PortOpened(2888))).isFalse();
+        assertThat(isLeaderAfter(rule, line("lead"))).isFalse();
+        assertThat(isLeaderAfter(rule, line("lead"), new PortOpened(2888))).isTrue();
     }
 
     @Test
     void aProgramLosesItsRoleWhenItExitsOrCrashes() {
         var rule = rule(PORT);
-        assertThat(leads(rule, new PortOpened(2888), new ProgramExited(0))).isFalse();
-        assertThat(leads(rule, new PortOpened(2888), new NodeCrashed(new NodeId("zk1")))).isFalse();
-        assertThat(leads(rule, new PortOpened(2888), new NodeCrashed(new NodeId("zk2")))).isTrue();
+        assertThat(isLeaderAfter(rule, new PortOpened(2888), new ProgramExited(0))).isFalse();
+        assertThat(isLeaderAfter(rule, new PortOpened(2888), new NodeCrashed(new NodeId("zk1"))))
+                .isFalse();
+        assertThat(isLeaderAfter(rule, new PortOpened(2888), new NodeCrashed(new NodeId("zk2"))))
+                .isTrue();
     }
 
     @Test

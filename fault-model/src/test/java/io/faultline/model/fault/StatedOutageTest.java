@@ -26,13 +26,13 @@ import java.util.Optional;
 class StatedOutageTest {
 
     private static final Selector N1 = Selector.of(new NodeId("n1"));
-    private static final Selector TWO = Selector.of(new NodeId("n1"), new NodeId("n2"));
+    private static final Selector N1_AND_N2 = Selector.of(new NodeId("n1"), new NodeId("n2"));
 
     private static TestRun run() {
         return new TestRun(Settings.of(5).withHeartbeats().withoutMessages(), 1);
     }
 
-    private static List<String> fates(TestRun run) {
+    private static List<String> crashesAndRestarts(TestRun run) {
         return run.brief(NodeCrashed.class, NodeRestarted.class);
     }
 
@@ -41,7 +41,8 @@ class StatedOutageTest {
         var run =
                 run().at(1000, new Restart(N1, Settings.millis(60_000), false, Restart.Await.UP))
                         .until(90_000);
-        assertThat(fates(run)).containsExactly("1000 NodeCrashed n1", "61000 NodeRestarted n1 2");
+        assertThat(crashesAndRestarts(run))
+                .containsExactly("1000 NodeCrashed n1", "61000 NodeRestarted n1 2");
         assertThat(run.brief(StatusChanged.class))
                 .hasSize(3)
                 .last()
@@ -52,9 +53,15 @@ class StatedOutageTest {
     void aRestartThatTakesNoTimeIsOverAtOnce() {
         for (boolean rolling : List.of(false, true)) {
             var run =
-                    run().at(1000, new Restart(TWO, Settings.millis(0), rolling, Restart.Await.UP))
+                    run().at(
+                                    1000,
+                                    new Restart(
+                                            N1_AND_N2,
+                                            Settings.millis(0),
+                                            rolling,
+                                            Restart.Await.UP))
                             .until(90_000);
-            assertThat(fates(run))
+            assertThat(crashesAndRestarts(run))
                     .containsExactlyInAnyOrder(
                             "1000 NodeCrashed n1",
                             "1000 NodeRestarted n1 2",
@@ -66,18 +73,23 @@ class StatedOutageTest {
     /// Of a crash that has an end, and of one that has none.
     @Test
     void aRecoveryRestartsACrashedNodeOnlyIfTheStartsSettingAllowsIt() {
-        assertThat(fates(crashed(Starts.ANY, true))).last().isEqualTo("5825 NodeRestarted n1 2");
-        assertThat(fates(crashed(Starts.ANY, false))).last().isEqualTo("5825 NodeRestarted n1 2");
-        assertThat(fates(crashed(Starts.CRASHED, true)))
-                .last()
-                .isEqualTo("61000 NodeRestarted n1 2");
-        assertThat(fates(crashed(Starts.CRASHED, false)))
+        assertThat(crashesAndRestarts(crashed(Starts.ANY, true)))
                 .last()
                 .isEqualTo("5825 NodeRestarted n1 2");
-        assertThat(fates(crashed(Starts.NOTHING, true)))
+        assertThat(crashesAndRestarts(crashed(Starts.ANY, false)))
+                .last()
+                .isEqualTo("5825 NodeRestarted n1 2");
+        assertThat(crashesAndRestarts(crashed(Starts.CRASHED, true)))
                 .last()
                 .isEqualTo("61000 NodeRestarted n1 2");
-        assertThat(fates(crashed(Starts.NOTHING, false))).containsExactly("1000 NodeCrashed n1");
+        assertThat(crashesAndRestarts(crashed(Starts.CRASHED, false)))
+                .last()
+                .isEqualTo("5825 NodeRestarted n1 2");
+        assertThat(crashesAndRestarts(crashed(Starts.NOTHING, true)))
+                .last()
+                .isEqualTo("61000 NodeRestarted n1 2");
+        assertThat(crashesAndRestarts(crashed(Starts.NOTHING, false)))
+                .containsExactly("1000 NodeCrashed n1");
     }
 
     private static TestRun crashed(Starts starts, boolean hasEnd) {
@@ -107,7 +119,7 @@ class StatedOutageTest {
                         .at(1000, new Crash(List.of(), N1))
                         .at(50_000, new OperatorHeal(new PartitionId(1)))
                         .until(90_000);
-        assertThat(fates(run)).last().isEqualTo("50000 NodeRestarted n1 2");
+        assertThat(crashesAndRestarts(run)).last().isEqualTo("50000 NodeRestarted n1 2");
         assertThat(run.brief(StatusChanged.class)).last().asString().contains("HEALTHY");
     }
 
@@ -120,7 +132,7 @@ class StatedOutageTest {
                 new TestRun(settings.withoutMessages(), 1)
                         .during(1000, 61_000, new ZoneOutage(List.of("z0", "z2")))
                         .until(90_000);
-        assertThat(fates(run))
+        assertThat(crashesAndRestarts(run))
                 .containsExactly(
                         "1000 NodeCrashed n0",
                         "1000 NodeCrashed n1",
@@ -143,9 +155,12 @@ class StatedOutageTest {
     @Test
     void aRollingRestartWaitsForEachNodeToComeBackUp() {
         var run =
-                run().at(1000, new Restart(TWO, Settings.millis(20_000), true, Restart.Await.UP))
+                run().at(
+                                1000,
+                                new Restart(
+                                        N1_AND_N2, Settings.millis(20_000), true, Restart.Await.UP))
                         .until(90_000);
-        assertThat(fates(run))
+        assertThat(crashesAndRestarts(run))
                 .containsExactly(
                         "1000 NodeCrashed n1",
                         "21000 NodeRestarted n1 2",
@@ -158,7 +173,7 @@ class StatedOutageTest {
         var flapping =
                 new Flapping(
                         N1, Settings.millis(20_000), Settings.millis(10_000), Flapping.By.CRASH);
-        assertThat(fates(run().during(1000, 55_000, flapping).until(90_000)))
+        assertThat(crashesAndRestarts(run().during(1000, 55_000, flapping).until(90_000)))
                 .containsExactly(
                         "1000 NodeCrashed n1",
                         "21000 NodeRestarted n1 2",
@@ -172,7 +187,7 @@ class StatedOutageTest {
                 run().at(1000, new Restart(N1, Settings.millis(30_000), false, Restart.Await.UP))
                         .at(10_000, new OperatorHeal(new PartitionId(1)))
                         .until(25_000);
-        assertThat(fates(run)).containsExactly("1000 NodeCrashed n1");
+        assertThat(crashesAndRestarts(run)).containsExactly("1000 NodeCrashed n1");
         assertThat(run.brief(StatusChanged.class)).last().asString().contains("SUSPECTED FAILED");
     }
 

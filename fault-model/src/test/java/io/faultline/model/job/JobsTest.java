@@ -50,14 +50,14 @@ class JobsTest {
                         .protocol("jobs", Optional.of(jobs)));
     }
 
-    private static List<String> seen(TestRun run) {
+    private static List<String> jobEvents(TestRun run) {
         return run.brief(JobObserved.class::isInstance);
     }
 
     @Test
     void jobsMoveToTheLeastLoadedShard() {
         var run = run(jobs(Assignment.LEAST_LOADED, job("big", P1, 4)));
-        assertThat(seen(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
+        assertThat(jobEvents(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .containsExactly(
                         "1000 JobStopped j1 P0",
                         "1000 JobStopped j2 P0",
@@ -73,7 +73,7 @@ class JobsTest {
     @Test
     void jobsMoveToTheShardThatCanStartThemFirst() {
         var run = run(jobs(Assignment.FIRST_FREE, job("big", P1, 4)));
-        assertThat(seen(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
+        assertThat(jobEvents(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .contains("2000 JobMoved j1 P1", "2000 JobMoved j2 P2", "2000 JobMoved j3 P1");
     }
 
@@ -81,7 +81,7 @@ class JobsTest {
     void aStrandedJobWaitsUntilASuitableShardIsHealthyAgain() {
         var picky = new Job("picky", P0, 1, Optional.of("gpu"));
         var run = run(jobs(Assignment.LEAST_LOADED, picky));
-        assertThat(seen(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
+        assertThat(jobEvents(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .contains(
                         "2000 JobStranded picky",
                         "2225 JobMoved picky P0",
@@ -92,7 +92,7 @@ class JobsTest {
     @Test
     void aPartitionThatIsBackSoonStartsItsJobsAgain() {
         var run = run(jobs(Assignment.LEAST_LOADED)).during(1000, 3000, CRASH).until(20_000);
-        assertThat(seen(run))
+        assertThat(jobEvents(run))
                 .containsExactly(
                         "1000 JobStopped j1 P0",
                         "1000 JobStopped j2 P0",
@@ -109,14 +109,14 @@ class JobsTest {
                         .during(1000, 3000, CRASH)
                         .during(2000, 4000, new Crash(List.of(), Selector.of(Topology.COORDINATOR)))
                         .until(10_000);
-        assertThat(seen(run)).contains("9000 JobStarted j1 P0");
+        assertThat(jobEvents(run)).contains("9000 JobStarted j1 P0");
     }
 
     /// The partition never was down.
     @Test
     void jobsOfAShardWronglyDeclaredFailedMoveWhileTheyAreStillRunning() {
         var run = run(jobs(Assignment.LEAST_LOADED)).twoReports(2000, 0).until(20_000);
-        assertThat(seen(run))
+        assertThat(jobEvents(run))
                 .contains("2000 JobMoved j1 P1", "2225 JobStopped j1 P0", "7000 JobStarted j1 P1");
     }
 

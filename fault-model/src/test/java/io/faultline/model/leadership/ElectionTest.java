@@ -110,7 +110,7 @@ class ElectionTest {
                 .allMatch(one -> one.elected() >= 40 && one.elected() <= 50.1);
     }
 
-    private static boolean areAlone(TestRun run) {
+    private static boolean hasOneLeaderPerTerm(TestRun run) {
         return run.trace().all(LeaderElected.class).map(LeaderElected::term).distinct().count()
                 == run.count(LeaderElected.class);
     }
@@ -119,13 +119,13 @@ class ElectionTest {
     @Test
     void noTermHasTwoLeaders() {
         var crash = new Crash(List.of(), Selector.of(io.faultline.model.fault.Mode.MINORITY));
-        var runs = Replications.run(40, 7, seed -> crashing(crash, seed));
-        assertThat(runs).allMatch(ElectionTest::areAlone);
+        var runs = Replications.run(40, 7, seed -> runWithFault(crash, seed));
+        assertThat(runs).allMatch(ElectionTest::hasOneLeaderPerTerm);
         assertThat(runs.stream().mapToLong(run -> run.count(LeaderElected.class)).sum())
                 .isGreaterThan(120);
     }
 
-    private static TestRun crashing(Fault fault, long seed) {
+    private static TestRun runWithFault(Fault fault, long seed) {
         var run = run(settings(5, "write", Settings.millis(500)), seed);
         for (int at = 1000; at < 120_000; at += 9000) {
             run.during(at, at + 5000, fault);
@@ -159,7 +159,7 @@ class ElectionTest {
                                     for (int at = 102; at < 112; at += 2) {
                                         run.during(at, at + 1, new Wipe(Selector.of(N2)));
                                     }
-                                    return !areAlone(run.until(150));
+                                    return !hasOneLeaderPerTerm(run.until(150));
                                 })
                         .stream()
                         .filter(two -> two)
@@ -213,7 +213,7 @@ class ElectionTest {
         var settings =
                 settings(3, "write", Settings.millis(100), "timeout", Settings.between(1000, 2000));
         var crash = new Crash(List.of(), Selector.of(N0));
-        assertThat(spans(new TestRun(settings).at(1, crash).until(3000)))
+        assertThat(electionDelaysMillis(new TestRun(settings).at(1, crash).until(3000)))
                 .containsExactly(100L, 100L, 100L);
         var oneByOne =
                 settings(
@@ -224,21 +224,21 @@ class ElectionTest {
                         Settings.between(1000, 2000),
                         "overlap",
                         false);
-        assertThat(spans(new TestRun(oneByOne).at(1, crash).until(3000)))
+        assertThat(electionDelaysMillis(new TestRun(oneByOne).at(1, crash).until(3000)))
                 .containsExactly(0L, 100L, 100L);
     }
 
     /// How many milliseconds after the question votes were given and the election was won.
-    private static List<Long> spans(TestRun run) {
-        long asked = first(run, VoteAsked.class).findFirst().orElseThrow();
+    private static List<Long> electionDelaysMillis(TestRun run) {
+        long asked = timesOf(run, VoteAsked.class).findFirst().orElseThrow();
         return Stream.concat(
-                        first(run, VoteGiven.class),
-                        first(run, LeaderElected.class).filter(at -> at > 0))
+                        timesOf(run, VoteGiven.class),
+                        timesOf(run, LeaderElected.class).filter(at -> at > 0))
                 .map(at -> (at - asked) / 1_000_000)
                 .toList();
     }
 
-    private static Stream<Long> first(TestRun run, Class<? extends Observed> kind) {
+    private static Stream<Long> timesOf(TestRun run, Class<? extends Observed> kind) {
         return run.trace().stream()
                 .filter(entry -> kind.isInstance(entry.what()))
                 .map(entry -> entry.time().nanos());

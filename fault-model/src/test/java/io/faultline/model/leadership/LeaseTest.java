@@ -26,7 +26,7 @@ import java.util.Optional;
 class LeaseTest {
 
     private static final NodeId N0 = new NodeId("n0");
-    private static final NetworkSplit ALONE =
+    private static final NetworkSplit N0_ISOLATED =
             new NetworkSplit(List.of(List.of(N0)), false, List.of());
 
     private static final Lease LEASE =
@@ -42,14 +42,14 @@ class LeaseTest {
         return new TestRun(Settings.of(3).protocol("leadership", RecordCopier.in(LEASE, changes)));
     }
 
-    private static List<String> story(TestRun run) {
+    private static List<String> leadershipEvents(TestRun run) {
         return run.brief(LeaderElected.class, LeaderSteppedDown.class, LeaseExpired.class);
     }
 
     /// It was renewed at 10 s for the last time.
     @Test
     void withAccurateClocksALeaseExpiresSimultaneouslyForHolderAndStore() {
-        assertThat(story(run().at(12_000, ALONE).until(60_000)))
+        assertThat(leadershipEvents(run().at(12_000, N0_ISOLATED).until(60_000)))
                 .containsExactlyInAnyOrder(
                         "0 LeaderElected n0 1",
                         "40000 LeaderSteppedDown n0 1 LEASE_OVER",
@@ -59,11 +59,11 @@ class LeaseTest {
 
     @Test
     void aHolderThatStopsEarlyLeavesAGapAndOneThatStopsLateAnOverlap() {
-        var early = run("valid", Optional.of(Duration.ofSeconds(25))).at(12_000, ALONE);
-        assertThat(story(early.until(60_000)))
+        var early = run("valid", Optional.of(Duration.ofSeconds(25))).at(12_000, N0_ISOLATED);
+        assertThat(leadershipEvents(early.until(60_000)))
                 .contains("35000 LeaderSteppedDown n0 1 LEASE_OVER", "40000 LeaderElected n1 2");
-        var late = run("valid", Optional.of(Duration.ofSeconds(35))).at(12_000, ALONE);
-        assertThat(story(late.until(60_000)))
+        var late = run("valid", Optional.of(Duration.ofSeconds(35))).at(12_000, N0_ISOLATED);
+        assertThat(leadershipEvents(late.until(60_000)))
                 .contains("40000 LeaderElected n1 2", "45000 LeaderSteppedDown n0 1 LEASE_OVER");
     }
 
@@ -71,15 +71,18 @@ class LeaseTest {
     @Test
     void aSlowClockMakesTheHolderLeadForTooLong() {
         var slow = new ClockDrift(Selector.of(N0), -100_000);
-        var run = run().at(0, slow).at(12_000, ALONE).until(60_000);
-        assertThat(story(run)).contains("41111 LeaseExpired n0 1", "44000 LeaderElected n1 2");
-        assertThat(story(run)).last().isEqualTo("44444 LeaderSteppedDown n0 1 LEASE_OVER");
+        var run = run().at(0, slow).at(12_000, N0_ISOLATED).until(60_000);
+        assertThat(leadershipEvents(run))
+                .contains("41111 LeaseExpired n0 1", "44000 LeaderElected n1 2");
+        assertThat(leadershipEvents(run))
+                .last()
+                .isEqualTo("44444 LeaderSteppedDown n0 1 LEASE_OVER");
     }
 
     @Test
     void noLeaderIsElectedWhileTheLeaseStoreIsDown() {
         var lost = new Crash(List.of(), Selector.of(Topology.COORDINATOR));
-        assertThat(story(run().at(12_000, lost).until(100_000)))
+        assertThat(leadershipEvents(run().at(12_000, lost).until(100_000)))
                 .containsExactly("0 LeaderElected n0 1", "40000 LeaderSteppedDown n0 1 LEASE_OVER");
     }
 

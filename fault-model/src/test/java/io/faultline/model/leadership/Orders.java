@@ -8,7 +8,7 @@ public final class Orders {
 
     private Orders() {}
 
-    public static ViewOrder by(Precedence order) {
+    public static ViewOrder viewOrder(Precedence order) {
         return new ViewOrder(
                 order,
                 Duration.ofMillis(500),

@@ -80,13 +80,13 @@ class LockstepTest {
         var pace = new SliceProgress(TestRun.partitions(0).getFirst(), 3, 1);
         var others = TestRun.partitions(1, 2);
         assertThat(pace.neighbours()).isEqualTo(others);
-        pace.heard(others.get(0), 3);
-        assertThat(pace.missing()).containsExactly(others.get(1));
-        pace.heard(others.get(1), 1);
-        assertThat(pace.missing()).isEmpty();
-        pace.heard(others.get(0), 1);
-        pace.next();
-        assertThat(pace.missing()).containsExactly(others.get(1));
+        pace.recordCompleted(others.get(0), 3);
+        assertThat(pace.laggingNeighbours()).containsExactly(others.get(1));
+        pace.recordCompleted(others.get(1), 1);
+        assertThat(pace.laggingNeighbours()).isEmpty();
+        pace.recordCompleted(others.get(0), 1);
+        pace.advance();
+        assertThat(pace.laggingNeighbours()).containsExactly(others.get(1));
     }
 
     @Test
@@ -98,7 +98,7 @@ class LockstepTest {
 
     @Test
     void aSingleShardHasNoNeighboursToWaitFor() {
-        assertThat(new SliceProgress(TestRun.partitions(0).getFirst(), 1, 3).missing())
+        assertThat(new SliceProgress(TestRun.partitions(0).getFirst(), 1, 3).laggingNeighbours())
                 .isEqualTo(List.of());
     }
 }

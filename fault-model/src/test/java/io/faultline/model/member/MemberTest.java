@@ -69,13 +69,13 @@ class MemberTest {
     private static final Selector COORDINATOR = Selector.of(Topology.COORDINATOR);
     private static final Probability ALWAYS = new Probability(1);
 
-    private static final Fault UNHEARD =
+    private static final Fault HEARTBEAT_LOSS =
             new MessageLoss(ALWAYS, List.of(MessageKind.HEARTBEAT), N1, COORDINATOR);
-    private static final Fault CUT = new Isolation(N1, Direction.BOTH, List.of());
+    private static final Fault ISOLATION = new Isolation(N1, Direction.BOTH, List.of());
     private static final Fault SPLIT =
             new NetworkSplit(
                     List.of(List.of(new NodeId("n0"), new NodeId("n1"))), false, List.of());
-    private static final Fault FROM_PEERS =
+    private static final Fault SPLIT_FROM_PEERS =
             new PartialSplit(
                     N1,
                     Selector.of(
@@ -109,11 +109,11 @@ class MemberTest {
         return Settings.of(5).withHeartbeats().protocol("members", Optional.of(members));
     }
 
-    private static TestRun accused(MemberSettings members) {
-        return new TestRun(settings(members)).during(1200, 6200, UNHEARD);
+    private static TestRun runAccused(MemberSettings members) {
+        return new TestRun(settings(members)).during(1200, 6200, HEARTBEAT_LOSS);
     }
 
-    private static List<String> story(TestRun run) {
+    private static List<String> memberEvents(TestRun run) {
         return run.brief(
                 SelfStopped.class,
                 MemberReturned.class,
@@ -130,8 +130,8 @@ class MemberTest {
             value = Reaction.class,
             names = {"STEP_DOWN", "REFUSE_WRITES", "REFUSE_ALL"})
     void aMemberDeclaredFailedStopsItselfUntilItIsRecovered(Reaction reaction) {
-        var run = accused(members("declaredFailed", Optional.of(reaction))).until(20_000);
-        assertThat(story(run))
+        var run = runAccused(members("declaredFailed", Optional.of(reaction))).until(20_000);
+        assertThat(memberEvents(run))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED " + reaction,
                         "6325 MemberReturned n1 AT_ONCE 225");
@@ -139,8 +139,8 @@ class MemberTest {
 
     @Test
     void aMemberThatExitsStaysDownUntilARecoveryRestartsItsNode() {
-        var run = accused(members("declaredFailed", Optional.of(Reaction.EXIT))).until(20_000);
-        assertThat(story(run))
+        var run = runAccused(members("declaredFailed", Optional.of(Reaction.EXIT))).until(20_000);
+        assertThat(memberEvents(run))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED EXIT",
                         "6100 NodeCrashed n1",
@@ -151,14 +151,14 @@ class MemberTest {
     @Test
     void aRecoveryCannotRestartANodeBeforeTheRestartDelayOfItsMember() {
         var run =
-                accused(
+                runAccused(
                                 members(
                                         "declaredFailed",
                                         Optional.of(Reaction.EXIT),
                                         "restart",
                                         Optional.of(Duration.ofSeconds(10))))
                         .until(20_000);
-        assertThat(story(run))
+        assertThat(memberEvents(run))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED EXIT",
                         "6100 NodeCrashed n1",
@@ -170,14 +170,14 @@ class MemberTest {
     @Test
     void aMemberThatRefutesSuspicionIsNeverDeclaredFailed() {
         var refuting = members("declaredFailed", Optional.of(Reaction.REFUTE));
-        var run = accused(refuting).until(20_000);
+        var run = runAccused(refuting).until(20_000);
         assertThat(run.brief(StatusChanged.class))
                 .containsExactly(
                         "3100 StatusChanged P1 HEALTHY SUSPECTED HEARTBEAT_MISS",
                         "3100 StatusChanged P1 SUSPECTED HEALTHY FALSE_ALARM",
                         "5200 StatusChanged P1 HEALTHY SUSPECTED HEARTBEAT_MISS",
                         "5200 StatusChanged P1 SUSPECTED HEALTHY FALSE_ALARM");
-        assertThat(story(run)).isEmpty();
+        assertThat(memberEvents(run)).isEmpty();
     }
 
     /// P1 is cut off, and hears at 6300 that it has failed.
@@ -190,7 +190,7 @@ class MemberTest {
         var refuting = settings(members("declaredFailed", Optional.of(Reaction.REFUTE)));
         var run =
                 new TestRun(refuting.suspicion("healing", healing))
-                        .during(1200, 6150, CUT)
+                        .during(1200, 6150, ISOLATION)
                         .until(20_000);
         assertThat(run.brief(SelfStopped.class))
                 .containsExactly("6300 SelfStopped n1 DECLARED_FAILED REFUTE");
@@ -204,7 +204,7 @@ class MemberTest {
             new TestRun(
                             settings(members("declaredFailed", Optional.of(reaction))),
                             new Lead(causes))
-                    .during(1200, 6200, CUT)
+                    .during(1200, 6200, ISOLATION)
                     .until(20_000);
             assertThat(causes)
                     .isEqualTo(
@@ -249,13 +249,13 @@ class MemberTest {
         var apart = new PartialSplit(N1, COORDINATOR, List.of());
         var listening = members("noQuorum", contact(Reaction.REFUSE_ALL, Contact.Until.QUORUM));
         assertThat(
-                        story(
+                        memberEvents(
                                 new TestRun(settings(members()))
                                         .during(1200, 60_000, apart)
                                         .until(59_999)))
                 .isEmpty();
         assertThat(
-                        story(
+                        memberEvents(
                                 new TestRun(settings(listening))
                                         .during(1200, 60_000, apart)
                                         .until(59_999)))
@@ -264,7 +264,7 @@ class MemberTest {
 
     @Test
     void aMemberRemembersAcrossACrashThatItWasDeclaredFailed() {
-        assertThat(story(accused(members()).during(6200, 6210, CRASH).until(20_000)))
+        assertThat(memberEvents(runAccused(members()).during(6200, 6210, CRASH).until(20_000)))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED REFUSE_ALL",
                         "6200 NodeCrashed n1",
@@ -278,7 +278,7 @@ class MemberTest {
     @Test
     void aMemberWithoutAQuorumStopsUntilItRegainsTheQuorum() {
         var run = split(Reaction.REFUSE_ALL, new AtOnce()).until(40_000);
-        assertThat(story(run))
+        assertThat(memberEvents(run))
                 .containsExactly(
                         "5000 SelfStopped n0 NO_QUORUM REFUSE_ALL",
                         "5000 SelfStopped n1 NO_QUORUM REFUSE_ALL",
@@ -287,7 +287,7 @@ class MemberTest {
     }
 
     private static TestRun split(Reaction reaction, Returning returns) {
-        return alone(
+        return runIgnoringVerdicts(
                         members(
                                 "noQuorum",
                                 contact(reaction, Contact.Until.QUORUM),
@@ -296,17 +296,17 @@ class MemberTest {
                 .during(1200, 9200, SPLIT);
     }
 
-    private static TestRun alone(MemberSettings members) {
+    private static TestRun runIgnoringVerdicts(MemberSettings members) {
         return new TestRun(settings(RecordCopier.in(members, "declaredFailed", Optional.empty())));
     }
 
     /// In truth, too, it is of no use.
     @Test
     void aSelfPausedMemberCountsAsDownAndResumesWhenItHearsAQuorum() {
-        var run = apart(Reaction.PAUSE, new AtOnce()).until(40_000);
+        var run = runSplitFromPeers(Reaction.PAUSE, new AtOnce()).until(40_000);
         assertThat(run.brief(PartitionDown.class, PartitionUp.class))
                 .containsExactly("5000 PartitionDown P1 PAUSED", "10000 PartitionUp P1");
-        assertThat(story(run))
+        assertThat(memberEvents(run))
                 .containsExactly(
                         "5000 SelfStopped n1 NO_QUORUM PAUSE",
                         "5000 NodePaused n1",
@@ -315,25 +315,28 @@ class MemberTest {
     }
 
     /// n1 cannot talk to the other members, but to the coordinator.
-    private static TestRun apart(Reaction reaction, Returning returns) {
-        return alone(
+    private static TestRun runSplitFromPeers(Reaction reaction, Returning returns) {
+        return runIgnoringVerdicts(
                         members(
                                 "noQuorum",
                                 contact(reaction, Contact.Until.QUORUM),
                                 "returns",
                                 returns))
-                .during(1200, 9200, FROM_PEERS);
+                .during(1200, 9200, SPLIT_FROM_PEERS);
     }
 
     /// What holds up a node from outside holds up its member, too.
     @Test
     void aMemberResumesOnlyWhenBothItsOwnPauseAndAPauseFaultHaveEnded() {
-        var within = apart(Reaction.PAUSE, new AtOnce()).during(6000, 7000, new Pause(N1));
-        assertThat(story(within.until(40_000)))
+        var within =
+                runSplitFromPeers(Reaction.PAUSE, new AtOnce()).during(6000, 7000, new Pause(N1));
+        assertThat(memberEvents(within.until(40_000)))
                 .containsExactlyElementsOf(
-                        story(apart(Reaction.PAUSE, new AtOnce()).until(40_000)));
-        var longer = apart(Reaction.PAUSE, new AtOnce()).during(6000, 12_300, new Pause(N1));
-        assertThat(story(longer.until(40_000)))
+                        memberEvents(
+                                runSplitFromPeers(Reaction.PAUSE, new AtOnce()).until(40_000)));
+        var longer =
+                runSplitFromPeers(Reaction.PAUSE, new AtOnce()).during(6000, 12_300, new Pause(N1));
+        assertThat(memberEvents(longer.until(40_000)))
                 .containsExactly(
                         "5000 SelfStopped n1 NO_QUORUM PAUSE",
                         "5000 NodePaused n1",
@@ -344,7 +347,11 @@ class MemberTest {
     @Test
     void aSelfPausedMemberOnASlowNodeStillReceivesHeartbeats() {
         var slow = new SlowNode(N1, 1, Duration.ofMillis(10));
-        assertThat(story(apart(Reaction.PAUSE, new AtOnce()).at(0, slow).until(40_000)))
+        assertThat(
+                        memberEvents(
+                                runSplitFromPeers(Reaction.PAUSE, new AtOnce())
+                                        .at(0, slow)
+                                        .until(40_000)))
                 .last()
                 .isEqualTo("10000 MemberReturned n1 AT_ONCE 5000");
     }
@@ -364,7 +371,10 @@ class MemberTest {
                         new Retry(Duration.ofMinutes(1)),
                         "writes",
                         new Probability(0.25));
-        var run = new TestRun(asked.with(clients), 1).during(1200, 9200, FROM_PEERS).until(70_000);
+        var run =
+                new TestRun(asked.with(clients), 1)
+                        .during(1200, 9200, SPLIT_FROM_PEERS)
+                        .until(70_000);
         var rejected =
                 run.trace().stream().filter(e -> e.what() instanceof OperationRejected).toList();
         assertThat(rejected)
@@ -387,7 +397,10 @@ class MemberTest {
                         new Retry(Duration.ofMillis(100)),
                         "writes",
                         new Probability(0.5));
-        var run = new TestRun(asked.with(clients), 1).during(1200, 9200, FROM_PEERS).until(70_000);
+        var run =
+                new TestRun(asked.with(clients), 1)
+                        .during(1200, 9200, SPLIT_FROM_PEERS)
+                        .until(70_000);
         assertThat(run.trace().stream().filter(e -> e.what() instanceof RetryAdmitted))
                 .isNotEmpty()
                 .allMatch(entry -> entry.time().nanos() >= 10_000_000_000L);
@@ -398,8 +411,8 @@ class MemberTest {
     void aMemberThatWaitsForAllPeersDoesNotReturnWhileOnePeerIsDead(
             Contact.Until until, int returned) {
         var run =
-                alone(members("noQuorum", contact(Reaction.REFUSE_ALL, until)))
-                        .during(1200, 9200, CUT)
+                runIgnoringVerdicts(members("noQuorum", contact(Reaction.REFUSE_ALL, until)))
+                        .during(1200, 9200, ISOLATION)
                         .at(3000, new Wipe(Selector.of(new NodeId("n4"))))
                         .until(40_000);
         assertThat(run.count(SelfStopped.class)).isOne();
@@ -413,23 +426,23 @@ class MemberTest {
     @ParameterizedTest
     @CsvSource({"3000, 1, 4000", "5000, 1, 6000", "5000, -100000, 6666", "7000, 1, 8000"})
     void aLeaseExpiresByTheClockOfItsHolder(long lasts, int ppm, long end) {
-        var run = leased(lasts).at(0, new ClockDrift(N1, ppm)).during(1200, 9200, CUT);
+        var run = runWithLease(lasts).at(0, new ClockDrift(N1, ppm)).during(1200, 9200, ISOLATION);
         assertThat(run.until(40_000).brief(SelfStopped.class))
                 .containsExactly(
                         end - (ppm == 1 ? 1 : 0) + " SelfStopped n1 LEASE_OVER REFUSE_ALL");
         assertThat(run.brief(MemberReturned.class)).hasSize(1);
     }
 
-    private static TestRun leased(long lasts) {
+    private static TestRun runWithLease(long lasts) {
         var lease =
                 new MemberLease(
                         Reaction.REFUSE_ALL, Duration.ofSeconds(1), Duration.ofMillis(lasts));
-        return alone(members("leaseOver", Optional.of(lease)));
+        return runIgnoringVerdicts(members("leaseOver", Optional.of(lease)));
     }
 
     @Test
     void aMemberKeepsItsLeaseWhileItsHeartbeatsAreAcknowledged() {
-        assertThat(story(leased(3000).until(100_000))).isEmpty();
+        assertThat(memberEvents(runWithLease(3000).until(100_000))).isEmpty();
     }
 
     /// Nobody renews the lease of a member that was declared failed, though it is heard again.
@@ -450,7 +463,7 @@ class MemberTest {
                                 Optional.empty(),
                                 "leaseOver",
                                 Optional.of(lease)));
-        var run = new TestRun(settings.recovery("phases", slow)).during(1200, 6200, UNHEARD);
+        var run = new TestRun(settings.recovery("phases", slow)).during(1200, 6200, HEARTBEAT_LOSS);
         assertThat(
                         run.until(40_000)
                                 .brief(
@@ -467,7 +480,7 @@ class MemberTest {
 
     @Test
     void aMemberNoticesItsExpiredLeaseWhenItResumesFromAPause() {
-        assertThat(story(leased(3000).during(1200, 5200, new Pause(N1)).until(40_000)))
+        assertThat(memberEvents(runWithLease(3000).during(1200, 5200, new Pause(N1)).until(40_000)))
                 .containsExactly(
                         "1200 NodePaused n1",
                         "5200 NodeResumed n1",
@@ -480,7 +493,7 @@ class MemberTest {
     @Test
     void aMemberReturnsAfterStayingHealthyForTheProbationPeriod() {
         var probation = new OnProbation(Duration.ofSeconds(3));
-        assertThat(story(apart(Reaction.REFUSE_ALL, probation).until(40_000)))
+        assertThat(memberEvents(runSplitFromPeers(Reaction.REFUSE_ALL, probation).until(40_000)))
                 .containsExactly(
                         "5000 SelfStopped n1 NO_QUORUM REFUSE_ALL",
                         "13000 MemberReturned n1 ON_PROBATION 8000");
@@ -490,8 +503,10 @@ class MemberTest {
     @Test
     void losingTheQuorumAgainRestartsTheProbationPeriod() {
         var probation = new OnProbation(Duration.ofSeconds(5));
-        var again = apart(Reaction.REFUSE_ALL, probation).during(10_500, 17_200, FROM_PEERS);
-        assertThat(story(again.until(40_000)))
+        var again =
+                runSplitFromPeers(Reaction.REFUSE_ALL, probation)
+                        .during(10_500, 17_200, SPLIT_FROM_PEERS);
+        assertThat(memberEvents(again.until(40_000)))
                 .containsExactly(
                         "5000 SelfStopped n1 NO_QUORUM REFUSE_ALL",
                         "14000 SelfStopped n1 NO_QUORUM REFUSE_ALL",
@@ -502,7 +517,7 @@ class MemberTest {
     /// only when it comes back.
     @Test
     void aMemberThatRejoinsAsNewGivesUpItsEntitiesAndReturnsAfterRebalancing() {
-        var run = apart(Reaction.REFUSE_ALL, new AsNew()).until(40_000);
+        var run = runSplitFromPeers(Reaction.REFUSE_ALL, new AsNew()).until(40_000);
         assertThat(
                         run.brief(
                                 SelfStopped.class,
@@ -545,7 +560,7 @@ class MemberTest {
     @Test
     void aMemberThatRejoinsByMergingReturnsOnlyAfterTheMergeTime() {
         var merging = new ByMerging(Duration.ofMillis(2));
-        assertThat(story(apart(Reaction.REFUTE, merging).until(40_000)))
+        assertThat(memberEvents(runSplitFromPeers(Reaction.REFUTE, merging).until(40_000)))
                 .containsExactly(
                         "5000 SelfStopped n1 NO_QUORUM REFUTE",
                         "12000 MemberReturned n1 BY_MERGING 7000");
@@ -564,16 +579,19 @@ class MemberTest {
 
     private static TestRun flapping(Patience patience) {
         var contact = contact(Reaction.REFUSE_ALL, Contact.Until.QUORUM);
-        return alone(members("noQuorum", contact, "patience", Optional.of(patience)))
-                .during(1200, 9200, CUT)
-                .during(11_200, 19_200, CUT)
-                .during(21_200, 29_200, CUT);
+        return runIgnoringVerdicts(members("noQuorum", contact, "patience", Optional.of(patience)))
+                .during(1200, 9200, ISOLATION)
+                .during(11_200, 19_200, ISOLATION)
+                .during(21_200, 29_200, ISOLATION);
     }
 
     @Test
     void aMemberThatStopsTooOftenRestartsAfterTheConfiguredDowntime() {
         var away = Optional.of(Duration.ofSeconds(30));
-        assertThat(story(flapping(new Patience(2, Duration.ofMinutes(1), away)).until(90_000)))
+        assertThat(
+                        memberEvents(
+                                flapping(new Patience(2, Duration.ofMinutes(1), away))
+                                        .until(90_000)))
                 .endsWith(
                         "25000 SelfStopped n1 NO_QUORUM EXIT",
                         "25000 NodeCrashed n1",

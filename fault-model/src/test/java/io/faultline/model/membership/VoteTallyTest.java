@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// A committee of seven, of whom three may lie.
 class VoteTallyTest {
 
-    private static VoteTally of(int members) {
+    private static VoteTally tally(int members) {
         return new VoteTally(
                 2,
                 IntStream.range(0, members).boxed().toList(),
@@ -20,7 +20,7 @@ class VoteTallyTest {
     }
 
     private static VoteTally votes(int yes, int no) {
-        var poll = of(7);
+        var poll = tally(7);
         for (int member = 0; member < yes + no; member++) {
             poll.vote(member, 2, member < yes);
         }
@@ -46,7 +46,7 @@ class VoteTallyTest {
 
     @Test
     void aMemberHasOneVoteHoweverOftenItVotes() {
-        var poll = of(7);
+        var poll = tally(7);
         for (int i = 0; i < 4; i++) {
             assertThat(poll.vote(5, 2, true)).isEmpty();
         }
@@ -62,6 +62,6 @@ class VoteTallyTest {
 
     @Test
     void ofTwoMembersTheFirstVoteDecides() {
-        assertThat(of(2).vote(1, 2, false)).contains(false);
+        assertThat(tally(2).vote(1, 2, false)).contains(false);
     }
 }

@@ -53,7 +53,7 @@ class MigrationTest {
         return new Crash(List.of(partition), Selector.NOBODY);
     }
 
-    private static MessageLoss lost(MessageKind kind) {
+    private static MessageLoss lossOf(MessageKind kind) {
         return new MessageLoss(new Probability(1), List.of(kind), Selector.NOBODY, Selector.NOBODY);
     }
 
@@ -81,7 +81,7 @@ class MigrationTest {
     /// The decision is lost twice, and comes a third time after 200 ms.
     @Test
     void aCommitIsRetransmittedUntilItArrives() {
-        var lost = lost(MessageKind.MIGRATION_COMMIT);
+        var lost = lossOf(MessageKind.MIGRATION_COMMIT);
         var run = run(2, 0).at(0, new Migrate(0, P0, P1)).during(0, 200, lost).until(1000);
         assertThat(run.brief(BucketReleased.class, BucketTaken.class, MigrationFinished.class))
                 .containsExactly(
@@ -151,7 +151,7 @@ class MigrationTest {
     /// Its letter is lost and it crashes before it could take the bucket back.
     @Test
     void restoreOnTimeoutCanLoseABucketWhenTheOwnerCrashes() {
-        var lost = lost(MessageKind.MIGRATION_COMMIT);
+        var lost = lossOf(MessageKind.MIGRATION_COMMIT);
         var legacy = run(2, 0, "policy", CommitPolicy.RESTORE_ON_TIMEOUT);
         legacy.at(0, lost).at(0, new Migrate(0, P0, P1)).during(50, 1000, crash(P0)).until(2000);
         assertThat(legacy.brief(BucketLost.class)).containsExactly("1100 BucketLost 0");
@@ -161,7 +161,7 @@ class MigrationTest {
     }
 
     /// What an owner cannot read in its log when it is back is as if it had never been written.
-    private static TestRun losingTheLog(long crash) {
+    private static TestRun runWithLogLoss(long crash) {
         var run = run(2, 0).at(0, new Migrate(0, P0, P1)).during(crash, 1000, crash(P0)).until(500);
         var owner = run.world().members().getFirst().resident(Holder.class, _ -> true);
         assertThat(owner.shelf().handovers).hasSize(1);
@@ -172,13 +172,13 @@ class MigrationTest {
     /// The partition in doubt asks at 1020 ms.
     @Test
     void aMigrationIsAbortedIfTheOwnerLosesItsProposalRecord() {
-        assertThat(losingTheLog(30).brief(MigrationSettled.class))
+        assertThat(runWithLogLoss(30).brief(MigrationSettled.class))
                 .containsExactly("1060 MigrationSettled 0 P1 P0 1 ABORTED 1040");
     }
 
     @Test
     void withoutTheRecordOfADecisionABucketHasTwoOwners() {
-        assertThat(losingTheLog(50).brief(BucketTaken.class))
+        assertThat(runWithLogLoss(50).brief(BucketTaken.class))
                 .containsExactly(
                         "60 BucketTaken 0 P1 2 0",
                         "1000 BucketTaken 0 P0 1 0",

@@ -15,12 +15,12 @@ class MessageKindTest {
     /// A message that says its kind itself has one for each of its states.
     @Test
     void everyMessageHasOneKind() throws Exception {
-        assertThat(messages().stream().filter(it -> !saysItself(it)))
+        assertThat(messageClasses().stream().filter(it -> !declaresOwnKind(it)))
                 .hasSizeGreaterThan(80)
                 .allSatisfy(it -> assertThat(MessageKind.of(it)).isNotNull());
     }
 
-    private static boolean saysItself(Class<?> message) {
+    private static boolean declaresOwnKind(Class<?> message) {
         try {
             return !message.getMethod("kind").getDeclaringClass().equals(Message.class);
         } catch (NoSuchMethodException e) {
@@ -29,7 +29,7 @@ class MessageKindTest {
     }
 
     /// Messages of all parts, which have them in files that are called after them.
-    private static List<Class<? extends Message>> messages() throws Exception {
+    private static List<Class<? extends Message>> messageClasses() throws Exception {
         URI place = Message.class.getProtectionDomain().getCodeSource().getLocation().toURI();
         var classes = Path.of(place);
         var messages = new ArrayList<Class<? extends Message>>();

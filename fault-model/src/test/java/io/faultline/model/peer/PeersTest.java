@@ -85,7 +85,8 @@ class PeersTest {
     })
     void theRemedyDependsOnTheIncidentKindAndTheNumberOfAffectedPeers(
             Trouble trouble, int affected, int total, boolean strict, Remedy remedy) {
-        assertThat(RemedyEscalation.against(trouble, affected, total, strict)).isEqualTo(remedy);
+        assertThat(RemedyEscalation.firstRemedy(trouble, affected, total, strict))
+                .isEqualTo(remedy);
     }
 
     /// The last heartbeats are those of 10 s, so that they are silent for more than 15 s at 30 s.
@@ -148,7 +149,7 @@ class PeersTest {
                         "20000 IncidentSolved n0 1 MAJORITY_RULE 7000");
     }
 
-    private static NetworkView any(Random random) {
+    private static NetworkView randomView(Random random) {
         var entries = new TreeMap<Integer, NetworkView.Entry>();
         for (int peer = 0; peer < 5; peer++) {
             if (random.nextBoolean()) {
@@ -163,9 +164,9 @@ class PeersTest {
     void mergingViewsIsCommutativeAssociativeAndIdempotent() {
         var random = new Random(7);
         for (int i = 0; i < 1000; i++) {
-            var a = any(random);
-            var b = any(random);
-            var c = any(random);
+            var a = randomView(random);
+            var b = randomView(random);
+            var c = randomView(random);
             assertThat(Stream.of(NetworkView.Merge.values()))
                     .allSatisfy(how -> {
                         assertThat(a.merge(b, how)).isEqualTo(b.merge(a, how));

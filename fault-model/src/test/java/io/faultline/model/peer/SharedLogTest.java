@@ -215,22 +215,22 @@ class SharedLogTest {
     @ParameterizedTest
     @CsvSource({"SEQUENCE_FIRST, 0", "MAJORITY_FIRST, 1"})
     void forkChoicePicksTheLongestLogOrTheLogOfTheMajority(ForkChoice choice, int winner) {
-        var start = OperationLog.EMPTY.begun(1, 0).longer(10);
+        var start = OperationLog.EMPTY.withNewEpoch(1, 0).extendedBy(10);
         var logs = new TreeMap<Integer, OperationLog>();
-        logs.put(0, start.longer(5));
-        logs.put(1, start.begun(2, 1).longer(3));
-        logs.put(2, start.begun(2, 1).longer(2));
+        logs.put(0, start.extendedBy(5));
+        logs.put(1, start.withNewEpoch(2, 1).extendedBy(3));
+        logs.put(2, start.withNewEpoch(2, 1).extendedBy(2));
         assertThat(choice.choose(logs)).isEqualTo(winner);
     }
 
     @Test
     void theCommonPrefixOfTwoLogsEndsInTheirLastSharedEpoch() {
-        var start = OperationLog.EMPTY.begun(1, 0).longer(10);
-        var one = start.longer(5);
-        var other = start.begun(2, 1).longer(3);
-        assertThat(one.common(other)).isEqualTo(10);
-        assertThat(one.common(start)).isEqualTo(10);
-        assertThat(one.common(OperationLog.EMPTY)).isZero();
+        var start = OperationLog.EMPTY.withNewEpoch(1, 0).extendedBy(10);
+        var one = start.extendedBy(5);
+        var other = start.withNewEpoch(2, 1).extendedBy(3);
+        assertThat(one.commonPrefixLength(other)).isEqualTo(10);
+        assertThat(one.commonPrefixLength(start)).isEqualTo(10);
+        assertThat(one.commonPrefixLength(OperationLog.EMPTY)).isZero();
         assertThat(other.first(10)).isEqualTo(start);
     }
 
@@ -239,7 +239,7 @@ class SharedLogTest {
     @CsvSource({"60, OPERATIONS, 60", "500, DELTAS, 387", "1020, CHECKPOINT, 1020"})
     void catchUpUsesOperationsDeltasOrACheckpointDependingOnTheLag(
             int missing, CatchUpBy by, int sent) {
-        var log = OperationLog.EMPTY.begun(1, 0).longer(missing);
+        var log = OperationLog.EMPTY.withNewEpoch(1, 0).extendedBy(missing);
         assertThat(CatchUp.between(OperationLog.EMPTY, log, LOG))
                 .isEqualTo(new CatchUp(by, missing, sent));
     }

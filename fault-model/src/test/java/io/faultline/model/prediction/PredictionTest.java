@@ -48,7 +48,7 @@ class PredictionTest {
                     Optional.empty(),
                     Optional.empty());
 
-    private static final Crash N1 = new Crash(List.of(), Selector.of(new NodeId("n1")));
+    private static final Crash CRASH_N1 = new Crash(List.of(), Selector.of(new NodeId("n1")));
 
     private static Settings system(int partitions, Object... changes) {
         return Settings.of(partitions)
@@ -57,7 +57,7 @@ class PredictionTest {
 
     @Test
     void aNodeThatMovesInTimeAvoidsThePredictedCrash() {
-        var run = new TestRun(system(3)).at(1_000_000, N1).until(1_100_000);
+        var run = new TestRun(system(3)).at(1_000_000, CRASH_N1).until(1_100_000);
         assertThat(run.brief(PredictionObserved.class::isInstance))
                 .containsExactly(
                         "420000 MoveBegun n1",
@@ -79,14 +79,18 @@ class PredictionTest {
     @Test
     void aFailureIsForeseenNoEarlierThanTheHorizon() {
         var near = system(3, "horizon", Duration.ofMinutes(2));
-        assertThat(new TestRun(near).at(1_000_000, N1).until(1_100_000).brief(MoveFinished.class))
+        assertThat(
+                        new TestRun(near)
+                                .at(1_000_000, CRASH_N1)
+                                .until(1_100_000)
+                                .brief(MoveFinished.class))
                 .containsExactly("900100 MoveFinished n1 100");
     }
 
     @Test
     void aMoveThatTakesTooLongDoesNotAvoidTheCrash() {
         var slow = system(3, "takes", Optional.of(Settings.millis(600_000)));
-        var run = new TestRun(slow).at(1_000_000, N1).until(1_100_000);
+        var run = new TestRun(slow).at(1_000_000, CRASH_N1).until(1_100_000);
         assertThat(run.brief(PredictionObserved.class::isInstance))
                 .containsExactly("420000 MoveBegun n1", "1000000 FailureMissed n1");
         assertThat(run.count(NodeCrashed.class)).isOne();
@@ -96,13 +100,16 @@ class PredictionTest {
     void aNodeThatMovesRefusesOperations() {
         var slow = system(1, "takes", Optional.of(Settings.millis(10_000)));
         var model = slow.with(Settings.workload(10, Settings.millis(1)));
-        var run = new TestRun(model, 1).at(1_000_000, new Crash(List.of(), one())).until(999_000);
+        var run =
+                new TestRun(model, 1)
+                        .at(1_000_000, new Crash(List.of(), anyOneNode()))
+                        .until(999_000);
         assertThat(run.trace().stream().filter(it -> it.what() instanceof OperationRejected))
                 .hasSizeBetween(60, 140)
                 .allSatisfy(it -> assertThat(it.time().nanos() / 1e9).isBetween(420.0, 430.0));
     }
 
-    private static Selector one() {
+    private static Selector anyOneNode() {
         return Selector.of(Mode.ONE);
     }
 
@@ -116,7 +123,7 @@ class PredictionTest {
 
     private static List<FaultInjected> targets(TestRun run) {
         for (int i = 1; i <= 10; i++) {
-            run.during(i * 10_000L, i * 10_000L + 5000, new Crash(List.of(), one()));
+            run.during(i * 10_000L, i * 10_000L + 5000, new Crash(List.of(), anyOneNode()));
         }
         return run.until(200_000).trace().all(FaultInjected.class).toList();
     }
@@ -126,7 +133,7 @@ class PredictionTest {
     @Tag("slow")
     @Tag("precision")
     void theOracleAchievesItsConfiguredRecallAndPrecision() {
-        var runs = Replications.run(10, 26, seed -> hundred(0.8, 0.5, seed));
+        var runs = Replications.run(10, 26, seed -> runHundredPartitions(0.8, 0.5, seed));
         var avoided = Replications.of(runs, run -> run.count(FailureAvoided.class));
         var missed = Replications.of(runs, run -> run.count(FailureMissed.class));
         var moves = Replications.of(runs, run -> run.count(MoveFinished.class));
@@ -134,15 +141,17 @@ class PredictionTest {
         assertThat(missed.judge(20, 0.3)).as("%s", missed).isEqualTo(Verdict.AGREES);
         assertThat(moves.judge(160, 0.08)).as("%s", moves).isEqualTo(Verdict.AGREES);
         // Negative control: more of the alarms come true.
-        var better = Replications.of(10, 26, seed -> moves(hundred(0.8, 0.6, seed)));
+        var better =
+                Replications.of(
+                        10, 26, seed -> finishedMoves(runHundredPartitions(0.8, 0.6, seed)));
         assertThat(better.judge(160, 1)).as("%s", better).isEqualTo(Verdict.DISAGREES);
     }
 
-    private static double moves(TestRun run) {
+    private static double finishedMoves(TestRun run) {
         return run.count(MoveFinished.class);
     }
 
-    private static TestRun hundred(double recall, double precision, long seed) {
+    private static TestRun runHundredPartitions(double recall, double precision, long seed) {
         var settings =
                 system(
                         100,
@@ -168,16 +177,16 @@ class PredictionTest {
     void predictionPaysOffAboveTheClosedFormBreakEvenPrecision() {
         int takes = 3;
         double move = takes * RATE;
-        double failure = lost(Optional.empty()) / FAILURES;
+        double failure = failedRequests(Optional.empty()) / FAILURES;
         double breakEven = move / failure;
         assertThat(breakEven).isBetween(0.4, 0.6);
         for (double precision : new double[] {breakEven / 2, Math.min(1, breakEven * 2)}) {
-            double lost = lost(Optional.of(predictor(precision, takes)));
+            double lost = failedRequests(Optional.of(predictor(precision, takes)));
             double expected = FAILURES * move / precision;
             assertThat(lost).isBetween(0.8 * expected, 1.2 * expected);
             assertThat(lost > failure * FAILURES).isEqualTo(precision < breakEven);
             // Negative control: moves of half the length, by the same closed form.
-            assertThat(lost(Optional.of(predictor(precision, takes / 2.0))))
+            assertThat(failedRequests(Optional.of(predictor(precision, takes / 2.0))))
                     .isLessThan(0.7 * expected);
         }
     }
@@ -200,7 +209,7 @@ class PredictionTest {
 
     /// How many requests fail while machines crash one after the other, and recoveries bring them
     /// back.
-    private static double lost(Optional<Prediction> prediction) {
+    private static double failedRequests(Optional<Prediction> prediction) {
         var clients =
                 new ClientSettings(
                         Duration.ofSeconds(1),
@@ -221,7 +230,7 @@ class PredictionTest {
         var run = new TestRun(RecordCopier.in(model, "observeMessages", false), 1);
         for (int i = 0; i < FAILURES; i++) {
             long at = 60_000L * (i + 1);
-            run.during(at, at + 30_000, new Crash(List.of(), one()));
+            run.during(at, at + 30_000, new Crash(List.of(), anyOneNode()));
         }
         return run.until(60_000L * (FAILURES + 1)).count(RequestFailed.class);
     }
@@ -234,13 +243,13 @@ class PredictionTest {
     }
 
     /// A disk is slow from 5 to 30 minutes, and its machine fails after 20.
-    private static TestRun ofAPredictor(double slowest) {
+    private static TestRun runWithSlowDisk(double slowest) {
         OwnPredictor predictor =
                 () -> telemetry -> telemetry.disk().toMillis() > slowest ? 0.9 : 0.1;
         var slow = new SlowDisk(Selector.of(new NodeId("n1")), 5);
         return new TestRun(system(3, "predictor", Optional.of(predictor)))
                 .during(300_000, 1_800_000, slow)
-                .at(1_200_000, N1)
+                .at(1_200_000, CRASH_N1)
                 .until(2_400_000);
     }
 
@@ -248,7 +257,7 @@ class PredictionTest {
     @Test
     void aCustomPredictorDecidesFromNodeTelemetry() {
         assertThat(
-                        ofAPredictor(3)
+                        runWithSlowDisk(3)
                                 .brief(what ->
                                         what instanceof PredictionObserved
                                                 && !(what instanceof MachineMeasured)))
@@ -256,7 +265,7 @@ class PredictionTest {
                         "360000 MoveBegun n1",
                         "360100 MoveFinished n1 100",
                         "1200000 FailureAvoided n1");
-        assertThat(ofAPredictor(8).brief(MoveFinished.class, FailureMissed.class))
+        assertThat(runWithSlowDisk(8).brief(MoveFinished.class, FailureMissed.class))
                 .containsExactly("1200000 FailureMissed n1");
         OwnPredictor any = () -> _ -> 0;
         assertThatIllegalArgumentException()

@@ -30,7 +30,7 @@ class StrayThreadDetectorTest {
         try (var file =
                 Starter.class.getResourceAsStream("StrayThreadDetectorTest$Starter.class")) {
             bytes =
-                    StrayThreadDetector.over(
+                    StrayThreadDetector.instrument(
                             file.readAllBytes(), StrayThreadDetectorTest.class.getClassLoader());
         }
         var loader =

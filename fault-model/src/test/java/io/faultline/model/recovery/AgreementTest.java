@@ -39,7 +39,7 @@ class AgreementTest {
                         .recovery("agreement", agreement));
     }
 
-    private static NetworkSplit alone(String... nodes) {
+    private static NetworkSplit isolate(String... nodes) {
         var with =
                 Stream.concat(Stream.of(Topology.COORDINATOR), Stream.of(nodes).map(NodeId::new));
         return new NetworkSplit(List.of(with.toList()), false, List.of());
@@ -55,7 +55,7 @@ class AgreementTest {
     @Test
     void aControllerThatIsCutOffFromTheMajorityRecoversNobody() {
         var run = run(Agreement.MAJORITY);
-        run.during(500, 9000, alone("n0", "n1")).twoReports(1000, 3).until(8000);
+        run.during(500, 9000, isolate("n0", "n1")).twoReports(1000, 3).until(8000);
         assertThat(run.brief(LockGranted.class, Paused.class))
                 .containsExactly("1000 LockGranted P3 0");
         // When it reaches them again, it goes on.
@@ -91,7 +91,7 @@ class AgreementTest {
     @Test
     void withoutAMajorityNoPermitIsGiven() {
         var run = run(Agreement.EACH_STEP);
-        run.during(500, 9000, alone("n0", "n1")).twoReports(1000, 3).until(8000);
+        run.during(500, 9000, isolate("n0", "n1")).twoReports(1000, 3).until(8000);
         assertThat(run.count(LockGranted.class)).isZero();
         assertThat(run.until(20_000).count(Paused.class)).isOne();
     }
@@ -100,7 +100,7 @@ class AgreementTest {
     @Test
     void withoutAgreementAControllerInTheMinorityStillStartsARecovery() {
         var run = run(Agreement.NONE);
-        run.during(500, 9000, alone("n0", "n1")).twoReports(1000, 3).until(8000);
+        run.during(500, 9000, isolate("n0", "n1")).twoReports(1000, 3).until(8000);
         assertThat(run.count(Paused.class)).isPositive();
     }
 
@@ -119,7 +119,7 @@ class AgreementTest {
         var run = run(Agreement.MAJORITY);
         run.at(0, new FailingRecovery(List.of(), Optional.of(1), RecoveryPhase.DETECTING))
                 .twoReports(1000, 3)
-                .during(1100, 6000, alone("n0", "n1"))
+                .during(1100, 6000, isolate("n0", "n1"))
                 .at(4000, new OperatorHeal(new PartitionId(3)))
                 .twoReports(5000, 3)
                 .until(30_000);

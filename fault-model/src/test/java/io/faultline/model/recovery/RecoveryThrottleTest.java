@@ -47,23 +47,27 @@ class RecoveryThrottleTest {
 
     private static final Selector NOBODY = Selector.NOBODY;
 
-    private static final BrakeSettings NONE =
+    private static final BrakeSettings NO_THROTTLE =
             new BrakeSettings(
                     Optional.empty(), Optional.empty(), 1, Probability.NEVER, Optional.empty());
 
     private static Settings settings(Object... brakes) {
         return Settings.of(8)
                 .suspicion("policy", SuspicionPolicy.COUNTING)
-                .recovery("maxConcurrent", 8, "brakes", Optional.of(RecordCopier.in(NONE, brakes)));
+                .recovery(
+                        "maxConcurrent",
+                        8,
+                        "brakes",
+                        Optional.of(RecordCopier.in(NO_THROTTLE, brakes)));
     }
 
-    private static List<String> story(TestRun run) {
+    private static List<String> recoveryEvents(TestRun run) {
         return run.brief(RecoveryHeldBack.class, LockGranted.class);
     }
 
     @Test
     void withoutThrottlingAllRecoveriesStartAtOnce() {
-        assertThat(story(new TestRun(settings()).twoReports(1000, 0, 1, 2).until(60_000)))
+        assertThat(recoveryEvents(new TestRun(settings()).twoReports(1000, 0, 1, 2).until(60_000)))
                 .containsExactly(
                         "1000 LockGranted P0 0", "1000 LockGranted P1 0", "1000 LockGranted P2 0");
     }
@@ -71,7 +75,7 @@ class RecoveryThrottleTest {
     @Test
     void aRateLimitStaggersRecoveries() {
         var rate = settings("rate", Optional.of(new Rate(0.1)));
-        assertThat(story(new TestRun(rate).twoReports(1000, 0, 1, 2).until(60_000)))
+        assertThat(recoveryEvents(new TestRun(rate).twoReports(1000, 0, 1, 2).until(60_000)))
                 .containsExactly(
                         "1000 LockGranted P0 0",
                         "1000 RecoveryHeldBack P1 RATE",
@@ -97,7 +101,7 @@ class RecoveryThrottleTest {
     @Test
     void aPerNodeLimitOfOneSerialisesRecoveriesThatShareANode() {
         var perNode = settings("perNode", Optional.of(1)).recovery("spread", Optional.of(1));
-        assertThat(story(new TestRun(perNode).twoReports(1000, 0, 4, 7).until(60_000)))
+        assertThat(recoveryEvents(new TestRun(perNode).twoReports(1000, 0, 4, 7).until(60_000)))
                 .containsExactly(
                         "1000 LockGranted P0 0",
                         "1000 LockGranted P4 0",
@@ -130,7 +134,7 @@ class RecoveryThrottleTest {
                         Settings.millis(0));
         var one = settings().recovery("maxConcurrent", 1, "phases", slow);
         var run = new TestRun(one).twoReports(1000, 0, 1, 2).until(60_000);
-        assertThat(story(run))
+        assertThat(recoveryEvents(run))
                 .containsExactly(
                         "1000 LockGranted P0 0",
                         "1000 RecoveryHeldBack P1 CLUSTER",
@@ -148,7 +152,7 @@ class RecoveryThrottleTest {
     void noRecoveryStartsWhileTooFewShardsAreAlive() {
         var floor = settings("alive", new Probability(0.75));
         var run = new TestRun(floor).twoReports(1000, 0, 1).twoReports(1100, 2);
-        assertThat(story(run.until(60_000)))
+        assertThat(recoveryEvents(run.until(60_000)))
                 .containsExactly(
                         "1000 LockGranted P0 0",
                         "1000 LockGranted P1 0",
@@ -169,7 +173,7 @@ class RecoveryThrottleTest {
             Selector.of(new NodeId("n4"), new NodeId("n5"), new NodeId("n6"), new NodeId("n7"));
 
     private static final Fault DOWN = new Crash(List.of(), Z1);
-    private static final Fault CUT = new Isolation(Z1, Direction.BOTH, List.of());
+    private static final Fault ISOLATION = new Isolation(Z1, Direction.BOTH, List.of());
 
     static Stream<Arguments> floors() {
         return Stream.of(
@@ -181,7 +185,7 @@ class RecoveryThrottleTest {
     @MethodSource("floors")
     void recoveriesOfAWholeFailedZoneWaitUntilItsHeartbeatsResume(String name, Object floor) {
         var run = new TestRun(zones(Healing.BY_RECOVERY, name, floor)).during(1200, 20_200, DOWN);
-        assertThat(story(run.until(60_000)))
+        assertThat(recoveryEvents(run.until(60_000)))
                 .containsExactly(
                         "6100 RecoveryHeldBack P4 FLOOR",
                         "6100 RecoveryHeldBack P5 FLOOR",
@@ -199,7 +203,9 @@ class RecoveryThrottleTest {
     @ParameterizedTest
     @MethodSource("floors")
     void throttlingAvoidsMovingEntitiesOfAZoneThatReconnects(String name, Object floor) {
-        var run = new TestRun(zones(Healing.BY_HEARTBEAT, name, floor)).during(1200, 20_200, CUT);
+        var run =
+                new TestRun(zones(Healing.BY_HEARTBEAT, name, floor))
+                        .during(1200, 20_200, ISOLATION);
         assertThat(run.until(60_000).count(EntitiesMoved.class)).isZero();
         assertThat(run.count(PhaseEntered.class)).isZero();
         assertThat(run.brief(LockGranted.class, LockWithdrawn.class))
@@ -208,7 +214,7 @@ class RecoveryThrottleTest {
                         "20500 LockWithdrawn P5",
                         "20500 LockWithdrawn P6",
                         "20500 LockWithdrawn P7");
-        var unbraked = new TestRun(zones(Healing.BY_HEARTBEAT)).during(1200, 20_200, CUT);
+        var unbraked = new TestRun(zones(Healing.BY_HEARTBEAT)).during(1200, 20_200, ISOLATION);
         assertThat(unbraked.until(60_000).count(EntitiesMoved.class)).isPositive();
     }
 
@@ -217,7 +223,7 @@ class RecoveryThrottleTest {
     void recoveriesInAPartlyFailedZoneAreNotThrottled() {
         var zone = zones(Healing.BY_RECOVERY, "notWhole", Optional.of(Domain.ZONE));
         var run = new TestRun(zone).at(1200, new Crash(TestRun.partitions(4, 5, 6), NOBODY));
-        assertThat(story(run.until(60_000)))
+        assertThat(recoveryEvents(run.until(60_000)))
                 .hasSize(3)
                 .allMatch(line -> line.startsWith("6100 Lock"));
     }

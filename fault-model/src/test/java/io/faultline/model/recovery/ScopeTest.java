@@ -39,7 +39,7 @@ class ScopeTest {
     }
 
     /// How long each entity of P0 is out of service, in milliseconds, for all together.
-    private static double outOfService(Scope scope) {
+    private static double downtimeMillis(Scope scope) {
         var run = new TestRun(system(scope)).twoReports(0, 0).until(1000);
         double sum = 0;
         for (var entry : run.trace()) {
@@ -57,20 +57,20 @@ class ScopeTest {
 
     @Test
     void entitiesAreBackEarlierOnAverageInARollingRecovery() {
-        assertThat(outOfService(ROLLING)).isEqualTo(155_000);
-        assertThat(outOfService(new Whole())).isEqualTo(225_000);
+        assertThat(downtimeMillis(ROLLING)).isEqualTo(155_000);
+        assertThat(downtimeMillis(new Whole())).isEqualTo(225_000);
     }
 
     @Test
     void aPartlyRecoveredShardRejectsOperationsOnUnrestoredEntities() {
         var model = system(PARTIAL).with(Settings.workload(200, Settings.millis(0.1)));
         var run = new TestRun(model, 1).twoReports(0, 0).until(10_000);
-        long done = ofP0(run, OperationCompleted.class);
-        long refused = ofP0(run, OperationRejected.class);
+        long done = countForP0(run, OperationCompleted.class);
+        long refused = countForP0(run, OperationRejected.class);
         assertThat((double) done / (done + refused)).isBetween(0.35, 0.45);
     }
 
-    private static long ofP0(TestRun run, Class<?> kind) {
+    private static long countForP0(TestRun run, Class<?> kind) {
         return run.trace().stream()
                 .filter(it -> it.time().nanos() > 1e9 && kind.isInstance(it.what()))
                 .filter(it -> it.what().toString().contains("partition=" + P0))

@@ -34,7 +34,7 @@ class StopsTest {
                 1);
     }
 
-    private static Map<PartitionId, Long> refused(TestRun run) {
+    private static Map<PartitionId, Long> rejectionsByShard(TestRun run) {
         return run.trace()
                 .all(OperationRejected.class)
                 .collect(
@@ -52,7 +52,7 @@ class StopsTest {
         assertThat(run.trace().all(AttemptFinished.class))
                 .singleElement()
                 .matches(attempt -> attempt.succeeded() && !attempt.inconsistent());
-        assertThat(refused(run).keySet()).isSubsetOf(TestRun.partitions(1));
+        assertThat(rejectionsByShard(run).keySet()).isSubsetOf(TestRun.partitions(1));
         assertThat(run.count(Paused.class)).isZero();
     }
 
@@ -63,7 +63,7 @@ class StopsTest {
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
                         .twoReports(1000, 1)
                         .until(8000);
-        assertThat(refused(run).keySet()).containsAll(TestRun.partitions(0, 2, 3, 4));
+        assertThat(rejectionsByShard(run).keySet()).containsAll(TestRun.partitions(0, 2, 3, 4));
         assertThat(run.count(Paused.class)).isOne();
     }
 
@@ -71,8 +71,8 @@ class StopsTest {
     @Test
     void aShardRejectsOperationsUntilItsRecoveryEnds() {
         var run = run(Stops.FAILED).twoReports(1000, 1).until(8000);
-        assertThat(refused(run)).containsOnlyKeys(new PartitionId(1));
-        assertThat(refused(run).get(new PartitionId(1))).isBetween(5L, 20L);
+        assertThat(rejectionsByShard(run)).containsOnlyKeys(new PartitionId(1));
+        assertThat(rejectionsByShard(run).get(new PartitionId(1))).isBetween(5L, 20L);
         var last = run.trace().all(OperationRejected.class).count();
         assertThat(run.until(12_000).trace().all(OperationRejected.class)).hasSize((int) last);
     }
@@ -84,7 +84,7 @@ class StopsTest {
         var run = run(Stops.FAILED).twoReports(1000, 1).twoReports(1200, 2).twoReports(1300, 1);
         run.until(8000);
         assertThat(run.trace().all(AttemptFinished.class)).hasSize(3);
-        assertThat(refused(run)).containsOnlyKeys(new PartitionId(1), new PartitionId(2));
+        assertThat(rejectionsByShard(run)).containsOnlyKeys(new PartitionId(1), new PartitionId(2));
         int before = (int) run.count(OperationRejected.class);
         assertThat(run.until(12_000).count(OperationRejected.class)).isEqualTo(before);
     }

@@ -47,20 +47,21 @@ class TwoControllersTest {
         return new TestRun(Settings.of(5), new DeputySettings(Duration.ofMillis(millis)));
     }
 
-    private static Confirm failed(int rank, String... by) {
+    private static Confirm confirmFailure(int rank, String... by) {
         return new Confirm(TestRun.partitions(rank), Stream.of(by).findFirst());
     }
 
     /// What a controller observed, or one of its recoveries.
-    private static List<String> by(TestRun run, String controller, Class<? extends Observed> kind) {
+    private static List<String> observedBy(
+            TestRun run, String controller, Class<? extends Observed> kind) {
         return run.trace().stream()
                 .filter(entry -> Recovery.controllerOf(entry.actor()).equals(controller))
                 .filter(entry -> kind.isInstance(entry.what()))
-                .map(TwoControllersTest::brief)
+                .map(TwoControllersTest::describe)
                 .toList();
     }
 
-    private static String brief(Trace.Entry entry) {
+    private static String describe(Trace.Entry entry) {
         long millis = entry.time().nanos() / 1_000_000;
         return switch ((Observed) entry.what()) {
             case StatusChanged(var partition, _, var to, _) -> millis + " " + partition + " " + to;
@@ -74,17 +75,21 @@ class TwoControllersTest {
 
     @Test
     void eachControllerHasItsOwnViewAndRecoveries() {
-        var run = withDeputySince(0).at(1000, failed(1)).at(1100, failed(3, "Deputy")).until(3000);
-        assertThat(by(run, "coordinator", StatusChanged.class))
+        var run =
+                withDeputySince(0)
+                        .at(1000, confirmFailure(1))
+                        .at(1100, confirmFailure(3, "Deputy"))
+                        .until(3000);
+        assertThat(observedBy(run, "coordinator", StatusChanged.class))
                 .containsExactly("1000 P1 SUSPECTED", "1000 P1 FAILED", "1225 P1 HEALTHY");
-        assertThat(by(run, "Deputy", StatusChanged.class))
+        assertThat(observedBy(run, "Deputy", StatusChanged.class))
                 .containsExactly("1100 P3 SUSPECTED", "1100 P3 FAILED", "1325 P3 HEALTHY");
-        assertThat(by(run, "coordinator", QuorumJudged.class)).containsExactly("1000 P1 4");
-        assertThat(by(run, "Deputy", QuorumJudged.class)).containsExactly("1100 P3 4");
-        assertThat(by(run, "coordinator", PhaseEntered.class))
+        assertThat(observedBy(run, "coordinator", QuorumJudged.class)).containsExactly("1000 P1 4");
+        assertThat(observedBy(run, "Deputy", QuorumJudged.class)).containsExactly("1100 P3 4");
+        assertThat(observedBy(run, "coordinator", PhaseEntered.class))
                 .hasSize(5)
                 .allMatch(line -> line.contains("P1"));
-        assertThat(by(run, "Deputy", PhaseEntered.class))
+        assertThat(observedBy(run, "Deputy", PhaseEntered.class))
                 .hasSize(5)
                 .allMatch(line -> line.contains("P3"));
     }
@@ -98,9 +103,12 @@ class TwoControllersTest {
 
     @Test
     void aControllerStartsRecoveriesOnlyOnceItsTermBegins() {
-        var run = withDeputySince(2000).at(1000, failed(3, "Deputy")).until(4000);
-        assertThat(by(run, "Deputy", QuorumJudged.class)).containsExactly("1000 P3 4", "2000 P3 4");
-        assertThat(by(run, "Deputy", PhaseEntered.class)).first().isEqualTo("2000 P3 DETECTING");
+        var run = withDeputySince(2000).at(1000, confirmFailure(3, "Deputy")).until(4000);
+        assertThat(observedBy(run, "Deputy", QuorumJudged.class))
+                .containsExactly("1000 P3 4", "2000 P3 4");
+        assertThat(observedBy(run, "Deputy", PhaseEntered.class))
+                .first()
+                .isEqualTo("2000 P3 DETECTING");
     }
 
     /// The coordinator does not know that its term is over.
@@ -108,13 +116,13 @@ class TwoControllersTest {
     void shardsIgnorePauseRequestsFromAStaleTerm() {
         var run =
                 withDeputySince(0)
-                        .at(1000, failed(1))
-                        .at(2000, failed(3, "Deputy"))
-                        .at(3000, failed(1))
+                        .at(1000, confirmFailure(1))
+                        .at(2000, confirmFailure(3, "Deputy"))
+                        .at(3000, confirmFailure(1))
                         .until(9000);
-        assertThat(by(run, "coordinator", Quiesced.class)).containsExactly("1000");
-        assertThat(by(run, "Deputy", Quiesced.class)).containsExactly("2000");
-        assertThat(by(run, "coordinator", PauseTimedOut.class)).containsExactly("8000");
+        assertThat(observedBy(run, "coordinator", Quiesced.class)).containsExactly("1000");
+        assertThat(observedBy(run, "Deputy", Quiesced.class)).containsExactly("2000");
+        assertThat(observedBy(run, "coordinator", PauseTimedOut.class)).containsExactly("8000");
     }
 
     @Test
@@ -130,7 +138,7 @@ class TwoControllersTest {
         assertThat(List.of("recovery of P1", "recovery of P1 by Deputy", "Deputy", "barrier"))
                 .extracting(Recovery::controllerOf)
                 .containsExactly("coordinator", "Deputy", "Deputy", "barrier");
-        var run = withDeputySince(0).at(1000, failed(3, "Deputy")).until(2000);
+        var run = withDeputySince(0).at(1000, confirmFailure(3, "Deputy")).until(2000);
         assertThat(run.trace().stream().map(Trace.Entry::actor))
                 .contains("recovery of P3 by Deputy")
                 .doesNotContain("recovery of P3");

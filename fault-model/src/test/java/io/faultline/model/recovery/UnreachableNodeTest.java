@@ -44,7 +44,7 @@ class UnreachableNodeTest {
     private static final PartitionId P1 = new PartitionId(1);
     private static final Probability ALWAYS = new Probability(1);
     private static final Crash CRASH = new Crash(List.of(), N1);
-    private static final Isolation CUT = new Isolation(N1, Direction.BOTH, List.of());
+    private static final Isolation ISOLATION = new Isolation(N1, Direction.BOTH, List.of());
 
     private static final TransferSettings TRANSFER =
             new TransferSettings(
@@ -62,14 +62,14 @@ class UnreachableNodeTest {
         return run.brief(AttemptFinished.class);
     }
 
-    private static boolean isBack(TestRun run) {
+    private static boolean isRecovered(TestRun run) {
         return run.trace().all(AttemptFinished.class).anyMatch(AttemptFinished::succeeded);
     }
 
     static Stream<Fault> everythingThatSilencesANode() {
         var nobody = Selector.NOBODY;
         return Stream.of(
-                CUT,
+                ISOLATION,
                 new Isolation(N1, Direction.IN, List.of()),
                 new Isolation(N1, Direction.OUT, List.of()),
                 new MessageLoss(ALWAYS, List.of(), N1, nobody),
@@ -116,17 +116,17 @@ class UnreachableNodeTest {
     @ParameterizedTest
     @MethodSource("strategies")
     void noStrategyRecoversAnUnreachableShard(Strategy strategy) {
-        var run = p1Fails("strategy", strategy).during(500, 40_000, CUT).until(39_999);
-        assertThat(isBack(run)).isFalse();
-        assertThat(isBack(run.until(60_000))).isTrue();
+        var run = p1Fails("strategy", strategy).during(500, 40_000, ISOLATION).until(39_999);
+        assertThat(isRecovered(run)).isFalse();
+        assertThat(isRecovered(run.until(60_000))).isTrue();
     }
 
     @Test
     void aCrashedNodeIsNotRestartedWhileItIsIsolated() {
         for (var transfer : List.of(Optional.empty(), Optional.of(TRANSFER))) {
-            var run = p1Fails("transfer", transfer).during(500, 40_000, CUT).at(600, CRASH);
+            var run = p1Fails("transfer", transfer).during(500, 40_000, ISOLATION).at(600, CRASH);
             assertThat(run.until(39_999).count(NodeRestarted.class)).isZero();
-            assertThat(isBack(run.until(60_000))).isTrue();
+            assertThat(isRecovered(run.until(60_000))).isTrue();
             assertThat(run.count(NodeRestarted.class)).isOne();
         }
     }
@@ -142,8 +142,8 @@ class UnreachableNodeTest {
         assertThat(attempts(p1Fails("phases", slow).until(20_000)))
                 .containsExactly("5100 AttemptFinished P1 1 true false");
         for (long cut = 1050; cut < 4900; cut += 250) {
-            var run = p1Fails("phases", slow).during(cut, 40_000, CUT).until(39_999);
-            assertThat(isBack(run)).as("cut off at %s", cut).isFalse();
+            var run = p1Fails("phases", slow).during(cut, 40_000, ISOLATION).until(39_999);
+            assertThat(isRecovered(run)).as("cut off at %s", cut).isFalse();
         }
     }
 
@@ -159,7 +159,7 @@ class UnreachableNodeTest {
     @Test
     void aRestartedCoordinatorProbesAgainForAResponseItMissed() {
         var coordinator = new Crash(List.of(), Selector.of(Topology.COORDINATOR));
-        var run = p1Fails().during(500, 10_000, CUT).during(9000, 30_000, coordinator);
+        var run = p1Fails().during(500, 10_000, ISOLATION).during(9000, 30_000, coordinator);
         assertThat(attempts(run.until(30_500)))
                 .containsExactly(
                         "6000 AttemptFinished P1 1 false false",
@@ -175,7 +175,7 @@ class UnreachableNodeTest {
                         .at(500, new Restart(N1, Settings.millis(20_000), false, Restart.Await.UP))
                         .at(600, CRASH)
                         .until(60_000);
-        assertThat(isBack(run)).isTrue();
+        assertThat(isRecovered(run)).isTrue();
         assertThat(run.count(NodeRestarted.class)).isOne();
     }
 }

@@ -25,15 +25,15 @@ class ReplicaPlacerTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
 
-    private static RandomStream chance(String name) {
+    private static RandomStream randomStream(String name) {
         return new RandomStreams(5).stream(name);
     }
 
-    private static ReplicaPlacer sites(int partitions, int domains) {
-        return sites(partitions, domains, 1);
+    private static ReplicaPlacer placer(int partitions, int domains) {
+        return placer(partitions, domains, 1);
     }
 
-    private static ReplicaPlacer sites(int partitions, int domains, int permutations) {
+    private static ReplicaPlacer placer(int partitions, int domains, int permutations) {
         return new ReplicaPlacer(
                 IntStream.range(0, partitions).toArray(),
                 IntStream.range(0, partitions)
@@ -46,11 +46,11 @@ class ReplicaPlacerTest {
     @ParameterizedTest
     @EnumSource(Placement.class)
     void replicasSpanAsManyFailureDomainsAsPossible(Placement placement) {
-        assertThat(sites(12, 4).place(50, placement, chance("placement")))
+        assertThat(placer(12, 4).place(50, placement, randomStream("placement")))
                 .allSatisfy(ranks ->
                         assertThat(IntStream.of(ranks).map(rank -> rank / 3).distinct().count())
                                 .isEqualTo(3));
-        assertThat(sites(12, 2).place(50, placement, chance("placement")))
+        assertThat(placer(12, 2).place(50, placement, randomStream("placement")))
                 .allSatisfy(ranks ->
                         assertThat(IntStream.of(ranks).map(rank -> rank / 6).distinct().count())
                                 .isEqualTo(2));
@@ -58,7 +58,7 @@ class ReplicaPlacerTest {
 
     @Test
     void inOrderPlacementUsesConsecutiveRanksStartingWithTheLowest() {
-        assertThat(sites(5, 1).place(4, Placement.IN_ORDER, chance("placement")))
+        assertThat(placer(5, 1).place(4, Placement.IN_ORDER, randomStream("placement")))
                 .containsExactly(
                         new int[] {0, 1, 2},
                         new int[] {1, 2, 3},
@@ -68,7 +68,7 @@ class ReplicaPlacerTest {
 
     @Test
     void copysetPlacementUsesTheMinimumNumberOfReplicaSets() {
-        var sets = sites(120, 1).place(1000, Placement.COPYSETS, chance("placement"));
+        var sets = placer(120, 1).place(1000, Placement.COPYSETS, randomStream("placement"));
         assertThat(sets.stream().map(Arrays::toString).distinct()).hasSize(40);
         assertThat(sets.stream().flatMapToInt(IntStream::of).distinct()).hasSize(120);
     }
@@ -78,26 +78,29 @@ class ReplicaPlacerTest {
     @Test
     void theDataLossProbabilityOfCopysetsMatchesTheClosedForm() {
         int trials = PRECISE ? 2_000_000 : 200_000;
-        var sets = sites(120, 1).place(40, Placement.COPYSETS, chance("placement"));
-        var lost = new Proportion(losses(sets, 120, 8, trials), trials);
+        var sets = placer(120, 1).place(40, Placement.COPYSETS, randomStream("placement"));
+        var lost = new Proportion(trialsWithLoss(sets, 120, 8, trials), trials);
         assertThat(lost.judge(0.00797009, PRECISE ? 0.025 : 0.08)).isEqualTo(Verdict.AGREES);
-        var random = sites(120, 1).place(80, Placement.RANDOM, chance("placement"));
-        assertThat(new Proportion(losses(random, 120, 8, trials), trials).judge(0.00797009, 1))
+        var random = placer(120, 1).place(80, Placement.RANDOM, randomStream("placement"));
+        assertThat(
+                        new Proportion(trialsWithLoss(random, 120, 8, trials), trials)
+                                .judge(0.00797009, 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 
     /// The closed form for several permutations: a set of one is lost independently of those of the
     /// others, since each is drawn anew.
-    private static double chanceOfLoss(int nodes, int lost, int permutations) {
+    private static double lossProbability(int nodes, int lost, int permutations) {
         double none = 0;
         for (int whole = 0; whole * 3 <= lost; whole++) {
-            double ways = choose(nodes / 3, whole) * choose(nodes - 3 * whole, lost - 3 * whole);
-            none += (whole % 2 == 0 ? 1 : -1) * ways / choose(nodes, lost);
+            double ways =
+                    binomial(nodes / 3, whole) * binomial(nodes - 3 * whole, lost - 3 * whole);
+            none += (whole % 2 == 0 ? 1 : -1) * ways / binomial(nodes, lost);
         }
         return 1 - Math.pow(none, permutations);
     }
 
-    private static double choose(int of, int some) {
+    private static double binomial(int of, int some) {
         double ways = 1;
         for (int i = 0; i < some; i++) {
             ways = ways * (of - i) / (i + 1);
@@ -108,24 +111,24 @@ class ReplicaPlacerTest {
     /// Each partition shares keys with up to ten others, and five times as many sets can be lost.
     @Test
     void aLargerScatterWidthSpreadsReplicasAndRaisesTheLossProbability() {
-        assertThat(chanceOfLoss(120, 8, 1)).isCloseTo(0.00797009, within(1e-8));
+        assertThat(lossProbability(120, 8, 1)).isCloseTo(0.00797009, within(1e-8));
         int drawn = PRECISE ? 4000 : 400;
         int trials = 500;
         long losses = 0;
-        var chance = chance("permutations");
+        var chance = randomStream("permutations");
         for (int i = 0; i < drawn; i++) {
-            var sets = sites(120, 1, 5).place(200, Placement.COPYSETS, chance);
-            assertThat(neighbours(sets, i % 120)).isBetween(5L, 10L);
-            losses += losses(sets, 120, 8, trials, chance);
+            var sets = placer(120, 1, 5).place(200, Placement.COPYSETS, chance);
+            assertThat(neighbourCount(sets, i % 120)).isBetween(5L, 10L);
+            losses += trialsWithLoss(sets, 120, 8, trials, chance);
         }
         var lost = new Proportion(losses, drawn * trials);
         double precision = PRECISE ? 0.02 : 0.06;
-        assertThat(lost.judge(chanceOfLoss(120, 8, 5), precision)).isEqualTo(Verdict.AGREES);
+        assertThat(lost.judge(lossProbability(120, 8, 5), precision)).isEqualTo(Verdict.AGREES);
         // Negative control: one permutation less.
-        assertThat(lost.judge(chanceOfLoss(120, 8, 4), precision)).isEqualTo(Verdict.DISAGREES);
+        assertThat(lost.judge(lossProbability(120, 8, 4), precision)).isEqualTo(Verdict.DISAGREES);
     }
 
-    private static long neighbours(List<int[]> sets, int rank) {
+    private static long neighbourCount(List<int[]> sets, int rank) {
         return sets.stream()
                         .filter(set -> IntStream.of(set).anyMatch(other -> other == rank))
                         .flatMapToInt(IntStream::of)
@@ -140,33 +143,34 @@ class ReplicaPlacerTest {
     @Test
     @Tag("slow")
     void dataLossProbabilitiesMatchTheCopysetsPaper() {
-        var sets = sites(5000, 1).place(1666, Placement.COPYSETS, chance("placement"));
+        var sets = placer(5000, 1).place(1666, Placement.COPYSETS, randomStream("placement"));
         assertThat(
-                        new Proportion(losses(sets, 5000, 50, 3_000_000), 3_000_000)
+                        new Proportion(trialsWithLoss(sets, 5000, 50, 3_000_000), 3_000_000)
                                 .judge(0.001567, 0.05))
                 .isEqualTo(Verdict.AGREES);
-        assertThat(chanceOfLoss(10_000_000)).isCloseTo(0.99992, within(1e-5));
-        var random = sites(5000, 1).place(10_000_000, Placement.RANDOM, chance("placement"));
-        assertThat(losses(random, 5000, 50, 100)).isGreaterThanOrEqualTo(99);
+        assertThat(lossProbability(10_000_000)).isCloseTo(0.99992, within(1e-5));
+        var random = placer(5000, 1).place(10_000_000, Placement.RANDOM, randomStream("placement"));
+        assertThat(trialsWithLoss(random, 5000, 50, 100)).isGreaterThanOrEqualTo(99);
         assertThat(
                         new Proportion(
-                                        losses(random.subList(0, 10_000), 5000, 50, 100_000),
+                                        trialsWithLoss(
+                                                random.subList(0, 10_000), 5000, 50, 100_000),
                                         100_000)
-                                .judge(chanceOfLoss(10_000), 0.1))
+                                .judge(lossProbability(10_000), 0.1))
                 .isEqualTo(Verdict.AGREES);
     }
 
-    private static double chanceOfLoss(int sets) {
+    private static double lossProbability(int sets) {
         double one = 50.0 * 49 * 48 / (5000.0 * 4999 * 4998);
         return 1 - Math.pow(1 - one, sets);
     }
 
     /// In how many trials, in each of which so many nodes are lost, a set is lost whole.
-    private static long losses(List<int[]> sets, int nodes, int lost, int trials) {
-        return losses(sets, nodes, lost, trials, chance("losses"));
+    private static long trialsWithLoss(List<int[]> sets, int nodes, int lost, int trials) {
+        return trialsWithLoss(sets, nodes, lost, trials, randomStream("losses"));
     }
 
-    private static long losses(
+    private static long trialsWithLoss(
             List<int[]> sets, int nodes, int lost, int trials, RandomStream chance) {
         var order = IntStream.range(0, nodes).toArray();
         var out = new boolean[nodes];

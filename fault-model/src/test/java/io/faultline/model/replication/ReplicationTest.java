@@ -100,7 +100,7 @@ class ReplicationTest {
         assertThat(run.until(2000).brief(KeyWritten.class)).containsExactly("70 KeyWritten 0 1 70");
     }
 
-    private static TestRun lazy(OnDamage onDamage) {
+    private static TestRun runWithLazyFlush(OnDamage onDamage) {
         var flush =
                 new Flush(Settings.millis(30), false, Optional.of(Duration.ofSeconds(5)), onDamage);
         return run("flush", Optional.of(flush));
@@ -108,7 +108,7 @@ class ReplicationTest {
 
     @Test
     void aCrashLosesAcknowledgedButUnflushedWrites() {
-        var run = lazy(OnDamage.REFUSE).at(0, WRITE).at(7000, WRITE);
+        var run = runWithLazyFlush(OnDamage.REFUSE).at(0, WRITE).at(7000, WRITE);
         run.during(8000, 9000, crash(0, 1, 2)).at(10_000, READ).until(12_000);
         assertThat(run.brief(KeyWritten.class, AnswersForgotten.class, KeyRead.class))
                 .containsExactly(
@@ -128,7 +128,7 @@ class ReplicationTest {
     @ParameterizedTest
     @MethodSource("harmless")
     void aGracefulStopOrAKillLosesNoWrite(Fault stop) {
-        var run = lazy(OnDamage.REFUSE).at(7000, WRITE).during(8000, 9000, stop);
+        var run = runWithLazyFlush(OnDamage.REFUSE).at(7000, WRITE).during(8000, 9000, stop);
         run.at(10_000, READ).until(12_000);
         assertThat(run.brief(AnswersForgotten.class, KeyRead.class))
                 .containsExactly("10040 KeyRead 0 1 0 0 40");
@@ -140,7 +140,7 @@ class ReplicationTest {
     @CsvSource({"FORGET, 20040 KeyRead 0 0 2 19960 40", "REFUSE, 21000 ReadFailed 0 1 2"})
     void aReplicaWithACorruptJournalRefusesToServeOrLosesWrites(OnDamage onDamage, String read) {
         var both = Selector.of(new NodeId("n0"), new NodeId("n1"));
-        var run = lazy(onDamage).during(0, 5500, new DiskCorruption(both)).at(0, WRITE);
+        var run = runWithLazyFlush(onDamage).during(0, 5500, new DiskCorruption(both)).at(0, WRITE);
         run.at(6000, WRITE).during(16_000, 17_000, crash(0, 1)).at(20_000, READ).until(22_000);
         assertThat(run.brief(KeyRead.class, ReadFailed.class)).containsExactly(read);
         assertThat(run.brief(JournalRefused.class)).hasSize(onDamage == OnDamage.REFUSE ? 2 : 0);

@@ -47,118 +47,118 @@ class CrashConsistencyTest {
     @TempDir Path place;
 
     /// The host is up for 100 ms at a time.
-    private TestRun plan(FileSystemModel model, Fault fault, Class<?> main, String... args)
+    private TestRun prepareRun(FileSystemModel model, Fault fault, Class<?> main, String... args)
             throws IOException {
         var run = ProgramOnDisk.run(place, 1, UpdateProtocols.FILES, main, args);
-        HostDisks.of(run.world()).use("n0", model);
+        HostDisks.of(run.world()).setModel("n0", model);
         for (int i = 0; i < FAULTS; i++) {
             run.during(200 * i + 100, 200 * i + 200, fault);
         }
         return run;
     }
 
-    private static int defects(TestRun run) {
+    private static int defectCount(TestRun run) {
         var printed = ProgramOnDisk.printed(run.until(200 * FAULTS + 90));
         assertThat(printed).isSubsetOf("done", "defect");
         assertThat(Collections.frequency(printed, "done")).isGreaterThanOrEqualTo(FAULTS);
         return Collections.frequency(printed, "defect");
     }
 
-    private int defects(FileSystemModel model, Fault fault, Class<?> main, String... args)
+    private int defectCount(FileSystemModel model, Fault fault, Class<?> main, String... args)
             throws IOException {
-        return defects(plan(model, fault, main, args));
+        return defectCount(prepareRun(model, fault, main, args));
     }
 
     @Test
     void pagesPersistInAnyOrder() throws IOException {
-        assertThat(defects(LINUX, CRASH, Header.class, "no sync")).isPositive();
-        assertThat(defects(LINUX, CRASH, Header.class, "sync")).isZero();
+        assertThat(defectCount(LINUX, CRASH, Header.class, "no sync")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, Header.class, "sync")).isZero();
     }
 
     @Test
     @Tag("slow")
     void onLinuxOnlyAnOverwrittenPageOfALiveFileIsTorn() throws IOException {
-        assertThat(defects(LINUX, CRASH, WholePage.class, "overwritten")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, WholePage.class, "overwritten")).isPositive();
         for (var page : List.of("appended", "hole", "deleted")) {
-            assertThat(defects(LINUX, CRASH, WholePage.class, page)).as(page).isZero();
-            assertThat(defects(POSIX, CRASH, WholePage.class, page)).as(page).isPositive();
+            assertThat(defectCount(LINUX, CRASH, WholePage.class, page)).as(page).isZero();
+            assertThat(defectCount(POSIX, CRASH, WholePage.class, page)).as(page).isPositive();
         }
     }
 
     @Test
     void aFileCanBeLongerButZeroed() throws IOException {
-        assertThat(defects(LINUX, CRASH, Append.class, "no sync")).isPositive();
-        assertThat(defects(LINUX, CRASH, Append.class, "sync")).isZero();
+        assertThat(defectCount(LINUX, CRASH, Append.class, "no sync")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, Append.class, "sync")).isZero();
     }
 
     @Test
     @Tag("slow")
     void aSyncOfARangeLeavesOtherPagesUnsynced() throws IOException {
         for (var how : List.of("msync", "O_DSYNC")) {
-            assertThat(defects(LINUX, CRASH, Range.class, how, "4096")).as(how).isPositive();
-            assertThat(defects(LINUX, CRASH, Range.class, how, "4097")).as(how).isZero();
+            assertThat(defectCount(LINUX, CRASH, Range.class, how, "4096")).as(how).isPositive();
+            assertThat(defectCount(LINUX, CRASH, Range.class, how, "4097")).as(how).isZero();
         }
     }
 
     @Test
     @Tag("slow")
     void aStoreAndALaterWritePersistInOrderOnlyWithinASector() throws IOException {
-        assertThat(defects(LINUX, CRASH, SameSector.class, "4096")).isPositive();
-        assertThat(defects(LINUX, CRASH, SameSector.class, "8")).isZero();
+        assertThat(defectCount(LINUX, CRASH, SameSector.class, "4096")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, SameSector.class, "8")).isZero();
     }
 
     @Test
     @Tag("slow")
     void onlyASyncedFileAndAnAtomicRenameSurviveAPowerFailure() throws IOException {
-        assertThat(defects(LINUX, CRASH, Replace.class, "unsynced")).isPositive();
-        assertThat(defects(LINUX, CRASH, Replace.class, "delete first")).isPositive();
-        assertThat(defects(LINUX, CRASH, Replace.class, "atomic")).isZero();
-        assertThat(defects(POSIX, CRASH, Replace.class, "atomic")).isZero();
+        assertThat(defectCount(LINUX, CRASH, Replace.class, "unsynced")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, Replace.class, "delete first")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, Replace.class, "atomic")).isZero();
+        assertThat(defectCount(POSIX, CRASH, Replace.class, "atomic")).isZero();
     }
 
     @Test
     void aKillFallsBetweenTwoFileCalls() throws IOException {
-        var run = plan(LINUX, new Kill(Selector.of(Mode.ONE)), Replace.class, "in place");
-        assertThat(defects(run)).isPositive();
+        var run = prepareRun(LINUX, new Kill(Selector.of(Mode.ONE)), Replace.class, "in place");
+        assertThat(defectCount(run)).isPositive();
         assertThat(run.trace().all(FileCallStalled.class))
                 .contains(new FileCallStalled(ProgramOnDisk.NODE, "write", "/state"));
-        assertThat(defects(LINUX, KILL, Replace.class, "unsynced")).isZero();
+        assertThat(defectCount(LINUX, KILL, Replace.class, "unsynced")).isZero();
     }
 
     @Test
     @Tag("slow")
     void noCallStallsWithoutAKillOrCrash() throws IOException {
-        var run = plan(LINUX, new GracefulStop(HERE), Replace.class, "in place");
-        assertThat(defects(run)).isZero();
+        var run = prepareRun(LINUX, new GracefulStop(HERE), Replace.class, "in place");
+        assertThat(defectCount(run)).isZero();
         assertThat(run.trace().all(FileCallStalled.class)).isEmpty();
     }
 
     @Test
     void aSyncOfSomethingUnchangedDoesNotPersistARename() throws IOException {
-        assertThat(defects(LINUX, CRASH, Rename.class, "log")).isPositive();
-        assertThat(defects(LINUX, CRASH, Rename.class, "other")).isPositive();
-        assertThat(defects(LINUX, CRASH, Rename.class, ".")).isZero();
-        assertThat(defects(POSIX, CRASH, Rename.class, ".")).isZero();
+        assertThat(defectCount(LINUX, CRASH, Rename.class, "log")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, Rename.class, "other")).isPositive();
+        assertThat(defectCount(LINUX, CRASH, Rename.class, ".")).isZero();
+        assertThat(defectCount(POSIX, CRASH, Rename.class, ".")).isZero();
     }
 
     @Test
     @Tag("slow")
     void onlyLinuxPersistsARenameWithALaterChangeToTheJournal() throws IOException {
         for (var synced : List.of("state", "appended")) {
-            assertThat(defects(LINUX, CRASH, Rename.class, synced)).as(synced).isZero();
-            assertThat(defects(POSIX, CRASH, Rename.class, synced)).as(synced).isPositive();
+            assertThat(defectCount(LINUX, CRASH, Rename.class, synced)).as(synced).isZero();
+            assertThat(defectCount(POSIX, CRASH, Rename.class, synced)).as(synced).isPositive();
         }
     }
 
     @Test
     void onlyPosixReordersDirectoryOperations() throws IOException {
-        assertThat(defects(LINUX, CRASH, Marker.class, "no sync")).isZero();
-        assertThat(defects(POSIX, CRASH, Marker.class, "no sync")).isPositive();
-        assertThat(defects(POSIX, CRASH, Marker.class, "sync")).isZero();
+        assertThat(defectCount(LINUX, CRASH, Marker.class, "no sync")).isZero();
+        assertThat(defectCount(POSIX, CRASH, Marker.class, "no sync")).isPositive();
+        assertThat(defectCount(POSIX, CRASH, Marker.class, "sync")).isZero();
     }
 
-    private TestRun failingOnce(Fault fault, String remedy) throws IOException {
-        var run = plan(LINUX, fault, Retry.class, remedy);
+    private TestRun runWithDiskErrors(Fault fault, String remedy) throws IOException {
+        var run = prepareRun(LINUX, fault, Retry.class, remedy);
         for (int i = 0; i < FAULTS; i++) {
             run.during(200 * i + 15, 200 * i + 30, new DiskError(HERE));
         }
@@ -168,13 +168,14 @@ class CrashConsistencyTest {
     @Test
     @Tag("slow")
     void theDataOfAFailedFsyncIsLostUnlessItIsWrittenAgain() throws IOException {
-        var run = failingOnce(CRASH, "sync again");
-        assertThat(defects(run)).isEqualTo(FAULTS);
+        var run = runWithDiskErrors(CRASH, "sync again");
+        assertThat(defectCount(run)).isEqualTo(FAULTS);
         assertThat(HostDisks.of(run.world()).losses().getFirst().changes())
                 .singleElement()
                 .asString()
                 .startsWith("/state: lost write of bytes 0..19 after a failed fsync");
-        assertThat(defects(failingOnce(new GracefulStop(HERE), "sync again"))).isEqualTo(FAULTS);
-        assertThat(defects(failingOnce(CRASH, "rewrite"))).isZero();
+        assertThat(defectCount(runWithDiskErrors(new GracefulStop(HERE), "sync again")))
+                .isEqualTo(FAULTS);
+        assertThat(defectCount(runWithDiskErrors(CRASH, "rewrite"))).isZero();
     }
 }

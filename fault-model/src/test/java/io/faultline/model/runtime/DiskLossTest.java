@@ -38,9 +38,9 @@ import java.util.stream.IntStream;
 class DiskLossTest {
 
     private static final NodeId NODE = new NodeId("n0");
-    private static final int RECORD = 700;
-    private static final int RECORDS = 5;
-    private static final int PAGE = 4096;
+    private static final int RECORD_SIZE = 700;
+    private static final int RECORD_COUNT = 5;
+    private static final int PAGE_SIZE = 4096;
 
     @TempDir private Path place;
 
@@ -51,18 +51,19 @@ class DiskLossTest {
             try (var log = new FileOutputStream("log");
                     var mapped = new RandomAccessFile("mapped", "rw");
                     var cut = new RandomAccessFile("cut", "rw")) {
-                var pages = mapped.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 4 * PAGE);
+                var pages =
+                        mapped.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 4 * PAGE_SIZE);
                 try (var directory = FileChannel.open(Path.of("."))) {
                     directory.force(true);
                 }
                 for (int i = 0; i < Integer.parseInt(args[0]); i++) {
                     log.write(
-                            ("record " + i + "\n" + "x".repeat(RECORD))
-                                    .substring(0, RECORD)
+                            ("record " + i + "\n" + "x".repeat(RECORD_SIZE))
+                                    .substring(0, RECORD_SIZE)
                                     .getBytes(StandardCharsets.UTF_8));
                     Thread.sleep(Duration.ofNanos(50_000));
                 }
-                pages.put(PAGE, (byte) 1).put(2 * PAGE, (byte) 1);
+                pages.put(PAGE_SIZE, (byte) 1).put(2 * PAGE_SIZE, (byte) 1);
                 cut.setLength(2);
                 Files.move(Path.of("old"), Path.of("new"));
                 Files.delete(Path.of("deleted"));
@@ -92,7 +93,7 @@ class DiskLossTest {
                 new TestRun(Settings.of(1), seed, command.named("it"))
                         .during(1000, 3000, new Crash(List.of(), Selector.of(NODE)));
         var disks = HostDisks.of(run.world());
-        disks.copyAround("n0", 1, root.getParent());
+        disks.requestCrashCopies("n0", 1, root.getParent());
         run.until(2000);
         return disks;
     }
@@ -101,13 +102,13 @@ class DiskLossTest {
     void everyListedChangeIsLostAndEveryOtherSurvives() throws IOException {
         var all = new ArrayList<Change>();
         for (long seed = 1; seed <= 20; seed++) {
-            var losses = crash(seed, RECORDS).losses();
+            var losses = crash(seed, RECORD_COUNT).losses();
             assertThat(losses).hasSize(1);
             assertThat(losses.getFirst().time()).isEqualTo(SimTime.of(Duration.ofSeconds(1)));
             var changes = losses.getFirst().changes();
             checkBefore(place.resolve(seed + "/before"));
             checkData(changes, place.resolve(seed + "/after"));
-            checkNames(changes, place.resolve(seed + "/after"));
+            checkDirectoryEntries(changes, place.resolve(seed + "/after"));
             all.addAll(changes);
         }
         assertThat(all.stream().map(Object::getClass).distinct()).hasSize(6);
@@ -116,8 +117,8 @@ class DiskLossTest {
     }
 
     private static void checkBefore(Path before) throws IOException {
-        assertThat(before.resolve("log")).hasSize(RECORDS * RECORD);
-        assertThat(before.resolve("mapped")).hasSize(4 * PAGE);
+        assertThat(before.resolve("log")).hasSize(RECORD_COUNT * RECORD_SIZE);
+        assertThat(before.resolve("mapped")).hasSize(4 * PAGE_SIZE);
         assertThat(Files.readSymbolicLink(before.resolve("link"))).hasToString("cut");
     }
 
@@ -127,9 +128,10 @@ class DiskLossTest {
         for (var change : changes) {
             if (change instanceof LostWrite write) {
                 assertThat(write.file()).isEqualTo("/log");
-                assertThat(write.data()).startsWith("record " + write.offset() / RECORD + "\\nxx");
+                assertThat(write.data())
+                        .startsWith("record " + write.offset() / RECORD_SIZE + "\\nxx");
                 assertThat(write.time().nanos())
-                        .isBetween(write.offset() / RECORD * 50_000, 9_000_000L);
+                        .isBetween(write.offset() / RECORD_SIZE * 50_000, 9_000_000L);
                 assertThat(write.filler() == Filler.ZEROS)
                         .isEqualTo(write.lost().getFirst().offset() < found.length);
                 for (var lost : write.lost()) {
@@ -151,7 +153,7 @@ class DiskLossTest {
                                         && to == 2);
         assertThat(after.resolve("cut")).hasContent(isUncut ? "content" : "co");
         var mapped = Files.readAllBytes(after.resolve("mapped"));
-        for (int at : List.of(PAGE, 2 * PAGE)) {
+        for (int at : List.of(PAGE_SIZE, 2 * PAGE_SIZE)) {
             boolean isListed =
                     changes.stream()
                             .anyMatch(it ->
@@ -166,7 +168,7 @@ class DiskLossTest {
         }
     }
 
-    private static void checkNames(List<Change> changes, Path after) {
+    private static void checkDirectoryEntries(List<Change> changes, Path after) {
         var lines = changes.stream().map(Change::toString).toList();
         assertThat(lines.contains("/new: lost rename from /old"))
                 .isEqualTo(Files.exists(after.resolve("old")));
@@ -183,9 +185,10 @@ class DiskLossTest {
         var before = Files.readAllBytes(place.resolve("1/before/log"));
         var after = Arrays.copyOf(Files.readAllBytes(place.resolve("1/after/log")), before.length);
         var damaged =
-                IntStream.iterate(0, at -> at < before.length, at -> at + RECORD)
+                IntStream.iterate(0, at -> at < before.length, at -> at + RECORD_SIZE)
                         .filter(at ->
-                                !Arrays.equals(before, at, at + RECORD, after, at, at + RECORD))
+                                !Arrays.equals(
+                                        before, at, at + RECORD_SIZE, after, at, at + RECORD_SIZE))
                         .boxed()
                         .toList();
         var writes =
@@ -196,6 +199,6 @@ class DiskLossTest {
 
         assertThat(loss.omitted()).isPositive().isEqualTo(damaged.size() - writes.size());
         assertThat(writes.getFirst().offset()).isEqualTo(damaged.getFirst().longValue());
-        assertThat(writes.getLast().data()).startsWith("record " + damaged.getLast() / RECORD);
+        assertThat(writes.getLast().data()).startsWith("record " + damaged.getLast() / RECORD_SIZE);
     }
 }

@@ -21,7 +21,7 @@ import java.util.Random;
 /// after each fsync (`synced`), and when it reads the file after a start or an error (`found`).
 final class DurableFile {
 
-    private static final int LARGEST = 10_000;
+    private static final int MAX_SIZE = 10_000;
 
     private final Path path;
     private final Random random;
@@ -64,7 +64,7 @@ final class DurableFile {
     }
 
     /// Announces a write of random bytes, none of which is zero.
-    private byte[] next(int position, int length) {
+    private byte[] announceWrite(int position, int length) {
         var bytes = new byte[length];
         Arrays.fill(bytes, (byte) (1 + random.nextInt(255)));
         content = Arrays.copyOf(content, Math.max(content.length, position + length));
@@ -74,23 +74,23 @@ final class DurableFile {
     }
 
     private void change() throws IOException {
-        int position = random.nextInt(Math.min(LARGEST, content.length + 100));
+        int position = random.nextInt(Math.min(MAX_SIZE, content.length + 100));
         int length = 1 + random.nextInt(1500);
         try (var file = new RandomAccessFile(path.toFile(), "rw")) {
             switch (random.nextInt(12)) {
                 case 0 -> {
                     file.seek(position);
-                    file.write(next(position, length));
+                    file.write(announceWrite(position, length));
                 }
                 case 1 -> {
-                    var bytes = ByteBuffer.wrap(next(position, length));
+                    var bytes = ByteBuffer.wrap(announceWrite(position, length));
                     while (bytes.hasRemaining()) {
                         file.getChannel().write(bytes, position + bytes.position());
                     }
                 }
                 case 2, 3 -> {
                     try (var out = new FileOutputStream(path.toFile(), true)) {
-                        out.write(next(content.length, length));
+                        out.write(announceWrite(content.length, length));
                     }
                 }
                 case 4 -> {
@@ -98,10 +98,10 @@ final class DurableFile {
                     print("next");
                     file.setLength(position);
                 }
-                case 5, 6, 7 -> storeInMemory(file, length);
+                case 5, 6, 7 -> writeThroughMapping(file, length);
                 case 8 -> {
                     try (var channel = FileChannel.open(path, WRITE, DSYNC)) {
-                        channel.write(ByteBuffer.wrap(next(0, length)));
+                        channel.write(ByteBuffer.wrap(announceWrite(0, length)));
                         channel.force(false);
                     }
                     print("synced");
@@ -112,14 +112,14 @@ final class DurableFile {
         }
     }
 
-    private void storeInMemory(RandomAccessFile file, int length) throws IOException {
+    private void writeThroughMapping(RandomAccessFile file, int length) throws IOException {
         if (memory == null || random.nextInt(4) == 0) {
             memory = file.getChannel().map(MapMode.READ_WRITE, 0, content.length);
         }
         int mapped = Math.min(memory.capacity(), content.length);
         if (mapped > 0) {
             int position = random.nextInt(mapped);
-            memory.put(position, next(position, Math.min(length, mapped - position)));
+            memory.put(position, announceWrite(position, Math.min(length, mapped - position)));
         }
     }
 
@@ -137,7 +137,7 @@ final class DurableFile {
         content = new byte[0];
         memory = null;
         try (var out = new FileOutputStream(fresh.toFile())) {
-            out.write(next(0, length));
+            out.write(announceWrite(0, length));
             out.getFD().sync();
         }
         hasDurableName = false;

@@ -242,7 +242,7 @@ class FileIsolationTest {
     void theNullDeviceCanBeWrittenButNotRemovedOrChanged() {
         var folder = new RootDirectory(root.toString(), List.of());
         assertThat(folder.isWritable(folder.real(HostFileSystem.NULL_DEVICE))).isTrue();
-        assertThat(folder.isOwn(folder.entry(HostFileSystem.NULL_DEVICE))).isFalse();
+        assertThat(folder.isModifiable(folder.entry(HostFileSystem.NULL_DEVICE))).isFalse();
     }
 
     private Path jar(String name, String classPath) throws IOException {

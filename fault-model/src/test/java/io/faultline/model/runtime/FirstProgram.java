@@ -20,7 +20,7 @@ class FirstProgram {
         var thread =
                 new Thread(() -> {
                     lock.lock();
-                    System.out.println("locked after " + seconds(began));
+                    System.out.println("locked after " + secondsSince(began));
                     lock.unlock();
                 });
         thread.start();
@@ -38,7 +38,7 @@ class FirstProgram {
                 });
             }
         }
-        System.out.println("in turn until " + seconds(began));
+        System.out.println("in turn until " + secondsSince(began));
         var rung = new CountDownLatch(1);
         var timer = new Timer();
         timer.schedule(
@@ -50,11 +50,11 @@ class FirstProgram {
                 },
                 500);
         rung.await();
-        System.out.println("timer after " + seconds(began));
+        System.out.println("timer after " + secondsSince(began));
         timer.cancel();
     }
 
-    private static double seconds(long since) {
+    private static double secondsSince(long since) {
         return Math.round((System.nanoTime() - since) / 1e8) / 10.0;
     }
 }

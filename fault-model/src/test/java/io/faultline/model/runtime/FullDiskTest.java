@@ -44,7 +44,7 @@ class FullDiskTest {
         private static final byte[] BYTES = new byte[5000];
 
         interface Write {
-            Object to(RandomAccessFile file) throws IOException;
+            Object writeTo(RandomAccessFile file) throws IOException;
         }
 
         private static void attempt(String how, Write write) throws IOException {
@@ -53,7 +53,7 @@ class FullDiskTest {
                 file.seek(1);
                 Object result;
                 try {
-                    result = write.to(file);
+                    result = write.writeTo(file);
                 } catch (IOException e) {
                     result = e.getMessage();
                 }
@@ -118,20 +118,20 @@ class FullDiskTest {
 
     /// Appends numbered records, and counts the acknowledged ones that it can read back.
     static class Log {
-        private static final int RECORD = 300;
+        private static final int RECORD_SIZE = 300;
 
         public static void main(String[] args) throws Exception {
             int acknowledged = 0;
             try (var log = new RandomAccessFile("log", "rwd")) {
                 for (int i = 0; i < 40; i++) {
-                    var record = new byte[RECORD];
+                    var record = new byte[RECORD_SIZE];
                     Arrays.fill(record, (byte) (acknowledged + 1));
                     try {
                         log.write(record);
                         acknowledged++;
                     } catch (IOException e) {
                         if (args[0].equals("truncates")) {
-                            log.setLength((long) RECORD * acknowledged);
+                            log.setLength((long) RECORD_SIZE * acknowledged);
                         }
                     }
                     Thread.sleep(10);
@@ -140,8 +140,8 @@ class FullDiskTest {
             var bytes = Files.readAllBytes(Path.of("log"));
             int intact = 0;
             while (intact < acknowledged
-                    && bytes[(intact + 1) * RECORD - 1] == intact + 1
-                    && bytes[intact * RECORD] == intact + 1) {
+                    && bytes[(intact + 1) * RECORD_SIZE - 1] == intact + 1
+                    && bytes[intact * RECORD_SIZE] == intact + 1) {
                 intact++;
             }
             System.out.println(intact == acknowledged ? "intact" : "damaged");

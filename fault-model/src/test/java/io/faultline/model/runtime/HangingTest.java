@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Threads that do not get on are named, with their lines.
 class HangingTest {
 
-    private static List<String> seen(Class<?> program, long millis) {
+    private static List<String> stuckThreadEvents(Class<?> program, long millis) {
         var command =
                 ProcessSpecs.plain(
                         new NodeId("n1"),
@@ -42,7 +42,7 @@ class HangingTest {
 
     @Test
     void aThreadThatWaitsForAnAbandonedLockIsReportedAsStuck() {
-        assertThat(seen(Owner.class, 35_000))
+        assertThat(stuckThreadEvents(Owner.class, 35_000))
                 .singleElement()
                 .asString()
                 .matches(
@@ -81,7 +81,7 @@ class HangingTest {
 
     @Test
     void twoDeadlockedThreadsAreBothReportedAsStuck() {
-        assertThat(seen(Philosophers.class, 21_000))
+        assertThat(stuckThreadEvents(Philosophers.class, 21_000))
                 .hasSize(2)
                 .allMatch(line -> line.contains("waits for a monitor that another thread has, at"))
                 .allMatch(line -> line.contains("Philosophers.eat(HangingTest.java:"));
@@ -91,25 +91,25 @@ class HangingTest {
     @SuppressWarnings("PMD.EmptyControlStatement") // It is what is tried.
     static class Busy {
 
-        private static boolean isOver;
+        private static boolean isFinished;
 
         public static void main(String[] args) throws InterruptedException {
             var spinning =
                     new Thread(() -> {
-                        while (!isOver) {}
+                        while (!isFinished) {}
                         Philosophers.nap();
                         System.out.println("over");
                     });
             spinning.start();
             Thread.sleep(25_000);
-            isOver = true;
+            isFinished = true;
             Thread.sleep(10_000);
         }
     }
 
     @Test
     void aBusyThreadIsReportedAsStuckUntilItBlocks() {
-        assertThat(seen(Busy.class, 34_000))
+        assertThat(stuckThreadEvents(Busy.class, 34_000))
                 .satisfiesExactly(
                         line ->
                                 assertThat(line)

@@ -287,7 +287,7 @@ class JavaProcessTest {
         }
     }
 
-    private static WeakReference<Simulation> over() {
+    private static WeakReference<Simulation> finishedSimulation() {
         var simulation = run(Remembered.class).until(2_000).simulation();
         GuestJvm.endAll();
         return new WeakReference<>(simulation);
@@ -296,7 +296,7 @@ class JavaProcessTest {
     /// The next run may need as much memory as this one did.
     @Test
     void aFinishedRunIsGarbageCollected() {
-        var simulation = over();
+        var simulation = finishedSimulation();
         // The threads of the JVM that carried it may still be ending at the first collection.
         for (int i = 0; i < 10 && simulation.get() != null; i++) {
             collectGarbage();

@@ -159,9 +159,9 @@ public final class JdkState {
         try (var in = URI.create("http://localhost:8080/").toURL().openStream()) {
             in.readAllBytes();
         }
-        long before = threads("Keep-Alive-Timer");
+        long before = threadCount("Keep-Alive-Timer");
         Thread.sleep(20_000);
-        return List.of(before, threads("Keep-Alive-Timer"));
+        return List.of(before, threadCount("Keep-Alive-Timer"));
     }
 
     /// The JVM's cleaner would stop the thread of a timer at a moment that no seed determines.
@@ -172,7 +172,7 @@ public final class JdkState {
             System.gc();
             Thread.sleep(1);
         }
-        return threads("dropped") == 1;
+        return threadCount("dropped") == 1;
     }
 
     private static int hashCodeAfterWait() throws InterruptedException {
@@ -183,7 +183,7 @@ public final class JdkState {
         }
     }
 
-    private static long threads(String name) {
+    private static long threadCount(String name) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().equals(name))
                 .count();

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 /// Writes files in all ways, some of it forced; or says what is in them, if it has done so before.
 class Ledger {
 
-    private static final Path FOLDER = Path.of("ledger");
-    private static final int SECTOR = 512;
-    private static final int MAPPED = 1 << 18;
+    private static final Path DIRECTORY = Path.of("ledger");
+    private static final int SECTOR_SIZE = 512;
+    private static final int MAPPED_SIZE = 1 << 18;
 
     public static void main(String[] args) throws Exception {
         try (var file =
@@ -27,8 +27,8 @@ class Ledger {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                 var lock = file.lock()) {
-            if (Files.exists(FOLDER.resolve("channel"))) {
-                System.out.println(found());
+            if (Files.exists(DIRECTORY.resolve("channel"))) {
+                System.out.println(fileContents());
             } else {
                 write();
                 while (lock.isValid()) {
@@ -38,18 +38,18 @@ class Ledger {
         }
     }
 
-    private static Map<String, String> found() throws IOException {
+    private static Map<String, String> fileContents() throws IOException {
         var found = new TreeMap<String, String>();
-        try (var files = Files.list(FOLDER)) {
+        try (var files = Files.list(DIRECTORY)) {
             for (var file : files.toList()) {
-                found.put(file.getFileName().toString(), shortened(Files.readString(file)));
+                found.put(file.getFileName().toString(), collapseRepeats(Files.readString(file)));
             }
         }
         return found;
     }
 
     /// Each character once for as many as there are of it in a row.
-    private static String shortened(String text) {
+    private static String collapseRepeats(String text) {
         return text.replaceAll("(.)\\1*", "$1").replace('\0', '.');
     }
 
@@ -58,9 +58,9 @@ class Ledger {
     }
 
     private static void write() throws IOException {
-        Files.createDirectory(FOLDER);
-        Files.writeString(FOLDER.resolve("old"), "old");
-        Files.writeString(FOLDER.resolve("emptied"), "full");
+        Files.createDirectory(DIRECTORY);
+        Files.writeString(DIRECTORY.resolve("old"), "old");
+        Files.writeString(DIRECTORY.resolve("emptied"), "full");
         try (var file = new RandomAccessFile("ledger/synchronous", "rwd")) {
             file.write(bytes("abc"));
         }
@@ -71,27 +71,27 @@ class Ledger {
         }
         try (var file =
                 FileChannel.open(
-                        FOLDER.resolve("mapped"),
+                        DIRECTORY.resolve("mapped"),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE)) {
-            var memory = file.map(MapMode.READ_WRITE, 0, MAPPED);
+            var memory = file.map(MapMode.READ_WRITE, 0, MAPPED_SIZE);
             memory.put(0, (byte) 'm');
             memory.force();
-            memory.put(MAPPED / 2, (byte) 'n'); // Where the file has no data yet.
+            memory.put(MAPPED_SIZE / 2, (byte) 'n'); // Where the file has no data yet.
         }
         try (var file =
                 FileChannel.open(
-                        FOLDER.resolve("channel"),
+                        DIRECTORY.resolve("channel"),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(bytes("forced")));
             file.force(false);
             file.write(ByteBuffer.wrap(bytes("1")));
             file.write(ByteBuffer.wrap(bytes("2")));
-            file.write(ByteBuffer.wrap(bytes("3".repeat(SECTOR) + "4".repeat(SECTOR))));
+            file.write(ByteBuffer.wrap(bytes("3".repeat(SECTOR_SIZE) + "4".repeat(SECTOR_SIZE))));
         }
-        Files.move(FOLDER.resolve("old"), FOLDER.resolve("new"));
-        Files.writeString(FOLDER.resolve("emptied"), "");
+        Files.move(DIRECTORY.resolve("old"), DIRECTORY.resolve("new"));
+        Files.writeString(DIRECTORY.resolve("emptied"), "");
     }
 }

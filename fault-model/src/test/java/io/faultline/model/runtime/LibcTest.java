@@ -89,11 +89,11 @@ class LibcTest {
                             .invokeWithArguments(values);
         }
 
-        static MemorySegment at(long address) {
+        static MemorySegment segmentAt(long address) {
             return MemorySegment.ofAddress(address).reinterpret(64);
         }
 
-        static void say(long result) {
+        static void printResult(long result) {
             System.out.println(result < 0 ? "errno " + ERRNO.get(JAVA_INT, 0) : result);
         }
     }
@@ -104,8 +104,8 @@ class LibcTest {
             var function = MemorySegment.ofAddress(call("dlsym", 0, "getpagesize"));
             var handle =
                     Linker.nativeLinker().downcallHandle(function, FunctionDescriptor.of(JAVA_INT));
-            say((int) handle.invokeExact());
-            say(call("dlsym", 0, "fork"));
+            printResult((int) handle.invokeExact());
+            printResult(call("dlsym", 0, "fork"));
         }
     }
 
@@ -121,12 +121,12 @@ class LibcTest {
             call("memset", used, 7, 100);
             call("free", used);
             long fresh = call("malloc", 100);
-            say(at(fresh).get(JAVA_BYTE, 50) + fresh % 64);
-            at(fresh).setString(0, "kept");
+            printResult(segmentAt(fresh).get(JAVA_BYTE, 50) + fresh % 64);
+            segmentAt(fresh).setString(0, "kept");
             long grown = call("realloc", fresh, 1 << 20);
-            System.out.println(at(grown).getString(0) + " " + grown % 4096);
-            say(call("calloc", 1L << 40, 1L << 40) - 1);
-            say(call("malloc", 5L << 30) - 1);
+            System.out.println(segmentAt(grown).getString(0) + " " + grown % 4096);
+            printResult(call("calloc", 1L << 40, 1L << 40) - 1);
+            printResult(call("malloc", 5L << 30) - 1);
             try {
                 call("free", fresh);
             } catch (IllegalArgumentException e) {
@@ -149,17 +149,17 @@ class LibcTest {
     static class Asks extends C {
         public static void main(String[] args) throws Throwable {
             var buffer = Arena.global().allocate(64, 8);
-            say(call("getpid") - ProcessHandle.current().pid());
-            say(call("sysconf", 84) - Runtime.getRuntime().availableProcessors());
+            printResult(call("getpid") - ProcessHandle.current().pid());
+            printResult(call("sysconf", 84) - Runtime.getRuntime().availableProcessors());
             call("gethostname", buffer, 64);
             System.out.println(buffer.getString(0));
-            System.out.println(at(call("getenv", "COLOUR")).getString(0));
-            say(call("getenv", "PATH"));
+            System.out.println(segmentAt(call("getenv", "COLOUR")).getString(0));
+            printResult(call("getenv", "PATH"));
             long before = System.currentTimeMillis();
             Thread.currentThread().interrupt();
             call("usleep", 2_500_000);
             call("gettimeofday", buffer, 0);
-            say(buffer.get(JAVA_LONG, 0) * 1000 + buffer.get(JAVA_LONG, 8) / 1000 - before);
+            printResult(buffer.get(JAVA_LONG, 0) * 1000 + buffer.get(JAVA_LONG, 8) / 1000 - before);
             System.out.println(Thread.interrupted());
         }
     }
@@ -173,28 +173,28 @@ class LibcTest {
     static class Edits extends C {
         public static void main(String[] args) throws Throwable {
             var buffer = Arena.global().allocate(256, 8);
-            say(call("open", "/etc/shadow", 0));
-            say(call("mkdir", "/data", 0));
+            printResult(call("open", "/etc/shadow", 0));
+            printResult(call("mkdir", "/data", 0));
             long file = call("open64", "/data/a", 0xC2, 0);
-            say(call("open", "/data/a", 0xC2, 0));
-            say(call("write", file, "hello", 5));
-            say(call("pwrite", file, "J", 1, 0));
-            say(call("ftruncate", file, 9));
+            printResult(call("open", "/data/a", 0xC2, 0));
+            printResult(call("write", file, "hello", 5));
+            printResult(call("pwrite", file, "J", 1, 0));
+            printResult(call("ftruncate", file, 9));
             call("fstat", file, buffer);
-            say(buffer.get(JAVA_LONG, 48));
+            printResult(buffer.get(JAVA_LONG, 48));
             long mapped = call("mmap", 0, 9, 3, 1, file, 0);
-            at(mapped).set(JAVA_BYTE, 5, (byte) '!');
-            say(call("munmap", mapped, 9));
-            say(call("lseek", file, 1, 0));
-            say(call("read", file, buffer, 100));
+            segmentAt(mapped).set(JAVA_BYTE, 5, (byte) '!');
+            printResult(call("munmap", mapped, 9));
+            printResult(call("lseek", file, 1, 0));
+            printResult(call("read", file, buffer, 100));
             System.out.println(buffer.getString(0));
-            say(call("close", file));
-            say(call("close", file));
-            say(call("rename", "/data/a", "/data/b"));
-            say(call("rmdir", "/data"));
+            printResult(call("close", file));
+            printResult(call("close", file));
+            printResult(call("rename", "/data/a", "/data/b"));
+            printResult(call("rmdir", "/data"));
             System.out.println(Files.readString(Path.of("/data/b")).trim());
-            say(call("unlink", "/data/b"));
-            say(call("access", "/data/b", 0));
+            printResult(call("unlink", "/data/b"));
+            printResult(call("access", "/data/b", 0));
         }
     }
 
@@ -211,10 +211,10 @@ class LibcTest {
             long file = call("open", "file", 0x42, 0);
             call("write", file, "a", 1);
             Thread.sleep(200);
-            say(call("write", file, "b".repeat(5000), 5000));
-            say(call("write", file, "c", 1));
-            say(call("ftruncate", file, 10_000));
-            say(Files.size(Path.of("file")));
+            printResult(call("write", file, "b".repeat(5000), 5000));
+            printResult(call("write", file, "c", 1));
+            printResult(call("ftruncate", file, 10_000));
+            printResult(Files.size(Path.of("file")));
         }
     }
 

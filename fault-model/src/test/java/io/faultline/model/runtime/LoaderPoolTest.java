@@ -28,7 +28,7 @@ class LoaderPoolTest {
 
     private static final NodeId NODE = new NodeId("n1");
     private static final int SEEDS = 4;
-    private static final String MISSING = "io.faultline.model.runtime.Missing";
+    private static final String MISSING_CLASS = "io.faultline.model.runtime.Missing";
 
     @TempDir static Path moreClasses;
 
@@ -39,7 +39,7 @@ class LoaderPoolTest {
     void forgetEarlierPrograms() {
         LoaderPool.run(() -> "", _ -> false);
         reuses = LoaderPool.reuses();
-        repetitions = LoaderPool.repetitions();
+        repetitions = LoaderPool.repeatedRuns();
     }
 
     /// The output of two processes, before and after a crash.
@@ -59,7 +59,7 @@ class LoaderPoolTest {
                 .toList();
     }
 
-    private static List<String> pooled(long seed, String... arguments) {
+    private static List<String> pooledOutput(long seed, String... arguments) {
         var lines = LoaderPool.run(() -> output(seed, arguments), _ -> true).orElseThrow();
         assertThat(lines).isEqualTo(output(seed, arguments));
         assertThat(lines)
@@ -69,9 +69,9 @@ class LoaderPoolTest {
     }
 
     /// Compares several seeds with and without the pool, and returns the output of the last.
-    private static List<String> lastOfSeeds(String... arguments) {
+    private static List<String> compareAcrossSeeds(String... arguments) {
         return IntStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> pooled(seed, arguments))
+                .mapToObj(seed -> pooledOutput(seed, arguments))
                 .toList()
                 .getLast();
     }
@@ -79,12 +79,12 @@ class LoaderPoolTest {
     /// The first run has ordinary classes, and the next process defines the guarded ones.
     private void assertAllLaterProcessesReusedTheLoader() {
         assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * (SEEDS - 1) - 1);
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
     }
 
     @Test
     void classesAreInitialisedAgainInTheOrderOfTheJvm() {
-        assertThat(lastOfSeeds("order"))
+        assertThat(compareAcrossSeeds("order"))
                 .endsWith(
                         "order: [Parent, inherited 2, Defaults, Child, argument, Constants,"
                                 + " constant 6, OfLambda, linked, Referenced, sum 12,"
@@ -94,7 +94,7 @@ class LoaderPoolTest {
 
     @Test
     void reflectionInitialisesClassesAndShowsThemUnchanged() {
-        assertThat(lastOfSeeds("reflection"))
+        assertThat(compareAcrossSeeds("reflection"))
                 .contains(
                         "order: [found, ByName, ByField, ByHandle, ByVarHandle, ByUnsafe,"
                                 + " BySerialization]",
@@ -105,7 +105,7 @@ class LoaderPoolTest {
 
     @Test
     void theJdkKeepsNoConstantLambdaOrProxyOfAnEarlierProcess() {
-        assertThat(lastOfSeeds("caches"))
+        assertThat(compareAcrossSeeds("caches"))
                 .contains("same constants: true", "switch: 12")
                 .last()
                 .asString()
@@ -116,28 +116,29 @@ class LoaderPoolTest {
     @Test
     void theFirstRunOfASeriesKeepsItsClasses() {
         LoaderPool.expectSeries();
-        lastOfSeeds("order");
+        compareAcrossSeeds("order");
         assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * SEEDS - 1);
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
     }
 
     @Test
     void eachProcessNumbersItsProxiesInItsOwnOrder() {
-        lastOfSeeds("proxies", "01", "call");
+        compareAcrossSeeds("proxies", "01", "call");
         assertAllLaterProcessesReusedTheLoader();
         for (var order : List.of("10", "2301", "3", "0123", "01")) {
-            assertThat(pooled(1, "proxies", order, "call")).anyMatch(it -> it.contains("$Proxy0."));
+            assertThat(pooledOutput(1, "proxies", order, "call"))
+                    .anyMatch(it -> it.contains("$Proxy0."));
         }
         assertThat(LoaderPool.reuses() - reuses).isEqualTo(2 * (SEEDS + 4) - 1);
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"cast", "forName", "loadClass", "array", "resolve"})
     void aRunIsRepeatedIfTheJvmWouldUseTheInternalNameOfAProxy(String use) {
-        lastOfSeeds("proxies", "01", "call");
-        pooled(1, "proxies", "10", use);
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions + 1);
+        compareAcrossSeeds("proxies", "01", "call");
+        pooledOutput(1, "proxies", "10", use);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions + 1);
     }
 
     @Test
@@ -152,61 +153,66 @@ class LoaderPoolTest {
 
     @Test
     void aGeneratedClassIsMissingUntilTheProcessDefinesItAgain() {
-        assertThat(lastOfSeeds("generate", "count"))
+        assertThat(compareAcrossSeeds("generate", "count"))
                 .endsWith("ClassNotFoundException", "count: 1", "Generated", "LinkageError");
         assertAllLaterProcessesReusedTheLoader();
     }
 
     @Test
     void aRunIsRepeatedIfItGeneratesAnotherClassUnderTheSameName() {
-        lastOfSeeds("generate", "count");
-        assertThat(pooled(1, "generate", "other")).contains("other: 1");
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions + 1);
+        compareAcrossSeeds("generate", "count");
+        assertThat(pooledOutput(1, "generate", "other")).contains("other: 1");
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions + 1);
     }
 
     @Test
     void aRunIsRepeatedIfItUsesAClassWhoseInitialiserHasFailed() {
-        assertThat(lastOfSeeds("fail"))
+        assertThat(compareAcrossSeeds("fail"))
                 .endsWith("ExceptionInInitializerError", "NoClassDefFoundError");
-        assertThat(LoaderPool.repetitions()).isGreaterThan(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isGreaterThan(repetitions);
     }
 
     @Test
     void anInvalidAttemptThatHasNotStoppedIsNeitherReturnedNorRepeated() {
-        pooled(1, "fail");
+        pooledOutput(1, "fail");
         var result = LoaderPool.run(() -> output(2, "fail"), _ -> false);
         GuestJvm.endAll();
 
         assertThat(result).isEmpty();
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions);
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions);
     }
 
     @Test
     void aProcessCanDefineAClassThatAnEarlierOneHasMissed() {
-        assertThat(lastOfSeeds("resolve", MISSING, "use")).endsWith("InvocationTargetException");
+        assertThat(compareAcrossSeeds("resolve", MISSING_CLASS, "use"))
+                .endsWith("InvocationTargetException");
         assertAllLaterProcessesReusedTheLoader();
-        assertThat(pooled(1, "resolve", MISSING, "define use")).endsWith("class " + MISSING);
+        assertThat(pooledOutput(1, "resolve", MISSING_CLASS, "define use"))
+                .endsWith("class " + MISSING_CLASS);
     }
 
     @Test
     void aProcessCanDefineAClassThatAnEarlierOneHasDefinedTooLate() {
-        lastOfSeeds("resolve", MISSING, "use define");
-        assertThat(pooled(1, "resolve", MISSING, "define use")).endsWith("class " + MISSING);
+        compareAcrossSeeds("resolve", MISSING_CLASS, "use define");
+        assertThat(pooledOutput(1, "resolve", MISSING_CLASS, "define use"))
+                .endsWith("class " + MISSING_CLASS);
     }
 
     @Test
     void aProcessFindsAClassFileThatWasAddedAfterAnEarlierOneMissedIt() throws IOException {
-        assertThat(lastOfSeeds("resolve", "Added", "use")).endsWith("InvocationTargetException");
+        assertThat(compareAcrossSeeds("resolve", "Added", "use"))
+                .endsWith("InvocationTargetException");
         Files.write(moreClasses.resolve("Added.class"), ClassState.emptyClass("Added"));
-        assertThat(pooled(1, "resolve", "Added", "use")).endsWith("class Added");
+        assertThat(pooledOutput(1, "resolve", "Added", "use")).endsWith("class Added");
     }
 
     @Test
     void aRunIsRepeatedIfItPrintsAFailureThatTheJvmHasRemembered() {
-        lastOfSeeds("resolve", MISSING, "forName");
+        compareAcrossSeeds("resolve", MISSING_CLASS, "forName");
         assertAllLaterProcessesReusedTheLoader();
-        assertThat(pooled(1, "resolve", MISSING, "trace")).anyMatch(it -> it.contains("findClass"));
-        assertThat(LoaderPool.repetitions()).isEqualTo(repetitions + 1);
+        assertThat(pooledOutput(1, "resolve", MISSING_CLASS, "trace"))
+                .anyMatch(it -> it.contains("findClass"));
+        assertThat(LoaderPool.repeatedRuns()).isEqualTo(repetitions + 1);
     }
 
     @Test
@@ -239,18 +245,18 @@ class LoaderPoolTest {
             LoaderPool.run(() -> "", _ -> true);
         }
         assertThat(new ProgramLoader(spec, launch).classes()).isNotSameAs(cache);
-        assertThat(lastOfSeeds("generate", "count")).contains("count: 1");
+        assertThat(compareAcrossSeeds("generate", "count")).contains("count: 1");
     }
 
     @Test
     void aLoaderIsDroppedIfADeadThreadHoldsTheMonitorOfAClass() {
-        assertThat(lastOfSeeds("lock")).endsWith("locked");
+        assertThat(compareAcrossSeeds("lock")).endsWith("locked");
         assertThat(LoaderPool.reuses()).isEqualTo(reuses);
     }
 
     @Test
     void aLoaderIsDroppedIfADeadThreadIsInsideAnInitialiser() {
-        assertThat(lastOfSeeds("block")).endsWith("before");
+        assertThat(compareAcrossSeeds("block")).endsWith("before");
         assertThat(LoaderPool.reuses()).isEqualTo(reuses);
     }
 }

@@ -9,11 +9,11 @@ import java.net.Socket;
 class Neighbour {
 
     private static final int PORT = 7000;
-    private static final int PATIENCE = 500;
+    private static final int TIMEOUT_MILLIS = 500;
 
     public static void main(String[] args) throws Exception {
         if (args.length == 0) {
-            answer();
+            serve();
         }
         while (true) {
             Thread.sleep(1000);
@@ -23,7 +23,7 @@ class Neighbour {
         }
     }
 
-    private static void answer() throws IOException {
+    private static void serve() throws IOException {
         try (var server = new ServerSocket(PORT)) {
             while (true) {
                 try (var caller = server.accept()) {
@@ -36,8 +36,8 @@ class Neighbour {
     private static String call(String name) {
         long begin = System.nanoTime();
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(name, PORT), PATIENCE);
-            socket.setSoTimeout(PATIENCE);
+            socket.connect(new InetSocketAddress(name, PORT), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(1);
             int answer = socket.getInputStream().read();
             return answer + " after " + (System.nanoTime() - begin) / 1_000_000 + " ms";

@@ -125,7 +125,7 @@ class OwnFilesTest {
                             () -> new FileOutputStream(words.toFile()).close(),
                             () -> new RandomAccessFile(words.toFile(), "rw").close())) {
                 try {
-                    change.make();
+                    change.apply();
                     System.out.println("changed");
                 } catch (AccessDeniedException | FileNotFoundException e) {
                     System.out.println("refused");
@@ -134,7 +134,7 @@ class OwnFilesTest {
         }
 
         private interface Change {
-            void make() throws IOException;
+            void apply() throws IOException;
         }
     }
 

@@ -30,15 +30,15 @@ class PowerCutTest {
 
     private static final NodeId NODE = new NodeId("n0");
 
-    private static final Pattern POSSIBLE =
+    private static final Pattern POSSIBLE_CONTENTS =
             Pattern.compile(
                     "\\{channel=forced(1(23?)?)?\\.?3?4?\\.?4?, emptied=(ful|\\.)?,"
                             + " mapped=m\\.(n\\.)?, (old|new)=(old|\\.)?, stream=forced[+.]?,"
                             + " synchronous=abc}");
 
-    private static final Crash CUT = new Crash(List.of(), Selector.of(NODE));
+    private static final Crash POWER_CUT = new Crash(List.of(), Selector.of(NODE));
 
-    private static final String ALL =
+    private static final String COMPLETE_CONTENTS =
             "{channel=forced1234, emptied=, mapped=m.n., new=old, stream=forced+, synchronous=abc}";
 
     @TempDir Path place;
@@ -46,7 +46,7 @@ class PowerCutTest {
     /// What the program finds when its machine is on again.
     ///
     /// @param cut when that goes down, in milliseconds
-    private String found(long seed, long cut, Fault fault) throws IOException {
+    private String contentsAfterRestart(long seed, long cut, Fault fault) throws IOException {
         var root = Files.createDirectories(place.resolve(cut + "-" + seed + "/root"));
         var run =
                 new TestRun(
@@ -72,10 +72,10 @@ class PowerCutTest {
     void fsyncedDataSurvivesAndUnsyncedDataMayBePartlyLost() throws IOException {
         var found = new TreeSet<String>();
         for (int seed = 0; seed < 60; seed++) {
-            found.add(found(seed, 1000, CUT));
+            found.add(contentsAfterRestart(seed, 1000, POWER_CUT));
         }
         assertThat(found)
-                .allMatch(POSSIBLE.asMatchPredicate())
+                .allMatch(POSSIBLE_CONTENTS.asMatchPredicate())
                 .anyMatch(it -> it.contains("=forced,") && it.contains("=forced+,"))
                 .anyMatch(it -> it.contains("=forced12,"))
                 .anyMatch(it -> it.contains("=forced123,")) // Half of what was written last.
@@ -90,18 +90,20 @@ class PowerCutTest {
 
     @Test
     void unsyncedDataIsDurableAfterThirtySeconds() throws IOException {
-        assertThat(found(1, 31_000, CUT)).isEqualTo(ALL);
+        assertThat(contentsAfterRestart(1, 31_000, POWER_CUT)).isEqualTo(COMPLETE_CONTENTS);
     }
 
     @Test
     void aWipeLosesAllFiles() throws IOException {
-        assertThat(found(1, 31_000, new Wipe(Selector.of(NODE)))).isEqualTo("nothing");
+        assertThat(contentsAfterRestart(1, 31_000, new Wipe(Selector.of(NODE))))
+                .isEqualTo("nothing");
     }
 
     @Test
     void aKillLosesNoWrittenData() throws IOException {
         for (int seed = 0; seed < 5; seed++) {
-            assertThat(found(seed, 1000, new Kill(Selector.of(NODE)))).isEqualTo(ALL);
+            assertThat(contentsAfterRestart(seed, 1000, new Kill(Selector.of(NODE))))
+                    .isEqualTo(COMPLETE_CONTENTS);
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 /// The seed may interrupt threads between two waits, too, and so finds races.
 class RaceTest {
 
-    private static String counted(long seed, int interruptEvery) {
+    private static String finalCount(long seed, int interruptEvery) {
         var command =
                 RecordCopier.in(
                         ProcessSpecs.plain(
@@ -38,16 +38,16 @@ class RaceTest {
                 .line();
     }
 
-    private static Set<String> counted(int interruptEvery) {
+    private static Set<String> finalCount(int interruptEvery) {
         return LongStream.range(0, 20)
-                .mapToObj(seed -> counted(seed, interruptEvery))
+                .mapToObj(seed -> finalCount(seed, interruptEvery))
                 .collect(Collectors.toSet());
     }
 
     @Test
     void aDataRaceShowsOnlyWithPreemption() {
-        assertThat(counted(0)).containsExactly("200");
-        assertThat(counted(50)).hasSizeGreaterThan(3).anyMatch(it -> !it.equals("200"));
-        assertThat(counted(5, 50)).isEqualTo(counted(5, 50));
+        assertThat(finalCount(0)).containsExactly("200");
+        assertThat(finalCount(50)).hasSizeGreaterThan(3).anyMatch(it -> !it.equals("200"));
+        assertThat(finalCount(5, 50)).isEqualTo(finalCount(5, 50));
     }
 }

@@ -27,14 +27,14 @@ import java.util.Random;
 /// keep a [DurableFile] each. Only an `IOException` is an acceptable failure.
 class RandomFileCalls {
 
-    private static final long SPARSE = 3L << 30;
+    private static final long SPARSE_OFFSET = 3L << 30;
 
     interface Call {
         void run() throws IOException;
     }
 
     private final Random random;
-    private final List<RandomAccessFile> open = new ArrayList<>();
+    private final List<RandomAccessFile> openFiles = new ArrayList<>();
 
     RandomFileCalls(Random random) {
         this.random = random;
@@ -79,42 +79,45 @@ class RandomFileCalls {
         }
     }
 
-    private <T> T any(List<T> choices) {
+    private <T> T pickRandom(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private Path name() {
-        return Path.of(any(List.of("a", "b", "c", "d", "d/a", "d/e", "d/e/../b", "a/b")));
+    private Path randomPath() {
+        return Path.of(pickRandom(List.of("a", "b", "c", "d", "d/a", "d/e", "d/e/../b", "a/b")));
     }
 
-    private byte[] bytes() {
-        var bytes = new byte[any(List.of(0, 1, 512, 700, 9000))];
+    private byte[] randomBytes() {
+        var bytes = new byte[pickRandom(List.of(0, 1, 512, 700, 9000))];
         random.nextBytes(bytes);
         return bytes;
     }
 
-    private long position() {
-        return any(List.of(0L, 1L, 512L, 4096L, 5000L, 70_000L, SPARSE));
+    private long randomPosition() {
+        return pickRandom(List.of(0L, 1L, 512L, 4096L, 5000L, 70_000L, SPARSE_OFFSET));
     }
 
     private void step() throws IOException {
-        if (open.isEmpty() || random.nextBoolean()) {
-            any(callsByName(name(), name())).run();
+        if (openFiles.isEmpty() || random.nextBoolean()) {
+            pickRandom(callsByName(randomPath(), randomPath())).run();
         } else {
-            any(callsByDescriptor(any(open))).run();
+            pickRandom(callsByDescriptor(pickRandom(openFiles))).run();
         }
     }
 
     private List<Call> callsByName(Path one, Path other) {
         return List.of(
-                () -> open.add(new RandomAccessFile(one.toFile(), any(List.of("r", "rw", "rwd")))),
-                () -> open.add(new RandomAccessFile(one.toFile(), "rw")),
-                () -> Files.write(one, bytes()),
-                () -> Files.write(one, bytes(), CREATE, any(List.of(APPEND, DSYNC))),
-                () -> Files.write(one, bytes(), CREATE, DELETE_ON_CLOSE),
+                () ->
+                        openFiles.add(
+                                new RandomAccessFile(
+                                        one.toFile(), pickRandom(List.of("r", "rw", "rwd")))),
+                () -> openFiles.add(new RandomAccessFile(one.toFile(), "rw")),
+                () -> Files.write(one, randomBytes()),
+                () -> Files.write(one, randomBytes(), CREATE, pickRandom(List.of(APPEND, DSYNC))),
+                () -> Files.write(one, randomBytes(), CREATE, DELETE_ON_CLOSE),
                 () -> {
                     try (var out = new FileOutputStream(one.toFile(), random.nextBoolean())) {
-                        out.write(bytes());
+                        out.write(randomBytes());
                         out.getFD().sync();
                     }
                 },
@@ -125,7 +128,7 @@ class RandomFileCalls {
                     }
                 },
                 () -> {
-                    if (one.toFile().length() < SPARSE) {
+                    if (one.toFile().length() < SPARSE_OFFSET) {
                         Files.copy(
                                 one,
                                 other,
@@ -139,39 +142,42 @@ class RandomFileCalls {
                 () -> Files.delete(one),
                 () -> Files.createDirectories(one),
                 () -> Files.createLink(one, other),
-                () -> Files.createSymbolicLink(one, Path.of(any(List.of("", "/", "../")) + other)),
+                () ->
+                        Files.createSymbolicLink(
+                                one, Path.of(pickRandom(List.of("", "/", "../")) + other)),
                 () ->
                         Files.setPosixFilePermissions(
                                 one,
                                 PosixFilePermissions.fromString(
-                                        any(List.of("rwx------", "r-x------", "-w-------")))));
+                                        pickRandom(
+                                                List.of("rwx------", "r-x------", "-w-------")))));
     }
 
     private List<Call> callsByDescriptor(RandomAccessFile file) {
         return List.of(
                 () -> {
-                    file.seek(random.nextInt(20) == 0 ? Long.MAX_VALUE - 9 : position());
-                    file.write(bytes());
+                    file.seek(random.nextInt(20) == 0 ? Long.MAX_VALUE - 9 : randomPosition());
+                    file.write(randomBytes());
                 },
-                () -> file.write(bytes()),
-                () -> file.setLength(random.nextInt(20) == 0 ? -1 : position()),
+                () -> file.write(randomBytes()),
+                () -> file.setLength(random.nextInt(20) == 0 ? -1 : randomPosition()),
                 () -> file.getFD().sync(),
                 () -> map(file),
                 () -> {
-                    open.remove(file);
+                    openFiles.remove(file);
                     file.close();
                 });
     }
 
     private void map(RandomAccessFile file) throws IOException {
         file.write(new byte[1]);
-        var mode = any(List.of(MapMode.READ_WRITE, MapMode.READ_WRITE, MapMode.PRIVATE));
-        long position = position();
+        var mode = pickRandom(List.of(MapMode.READ_WRITE, MapMode.READ_WRITE, MapMode.PRIVATE));
+        long position = randomPosition();
         var channel = file.getChannel();
         channel.map(mode, position, 10_000); // An fsync may let another thread shorten the file.
         if (file.length() >= position + 10_000) {
             var memory = channel.map(mode, position, 10_000);
-            memory.put(random.nextInt(1000), bytes());
+            memory.put(random.nextInt(1000), randomBytes());
             if (random.nextBoolean()) {
                 force(memory);
             }

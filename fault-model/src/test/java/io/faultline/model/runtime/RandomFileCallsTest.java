@@ -79,7 +79,7 @@ class RandomFileCallsTest {
 
     private List<Line> run(int seed, boolean corrupts) throws IOException {
         var root = Files.createDirectories(place.resolve("root"));
-        FileTree.empty(root);
+        FileTree.createOrClear(root);
         var command =
                 new ProcessSpec(
                         NODE,
@@ -92,7 +92,7 @@ class RandomFileCallsTest {
                         Duration.ZERO,
                         Optional.empty());
         var run = new TestRun(Settings.of(1), seed, command.named("it"));
-        HostDisks.of(run.world()).use(NODE.name(), model(seed));
+        HostDisks.of(run.world()).setModel(NODE.name(), model(seed));
         var random = new Random(seed * 7919L);
         var lines = new ArrayList<Line>();
         long now = 0;
@@ -136,7 +136,7 @@ class RandomFileCallsTest {
                 && versions.stream().anyMatch(it -> it.length > position);
     }
 
-    private static int at(byte[] content, int position) {
+    private static int byteAt(byte[] content, int position) {
         return position < content.length ? content[position] & 0xff : -1;
     }
 
@@ -156,7 +156,7 @@ class RandomFileCallsTest {
                 if (words[0].equals("synced")) {
                     versions.clear();
                 } else if (words[0].equals("found")) {
-                    assertThat(unexplained(content, versions, model(seed)))
+                    assertThat(unexplainedPositions(content, versions, model(seed)))
                             .as("seed %d: bytes of %s at %d ms", seed, words[1], line.time)
                             .isEmpty();
                     checked += versions.getFirst().length > 0 ? 1 : 0;
@@ -168,10 +168,11 @@ class RandomFileCallsTest {
     }
 
     /// The first positions, the end of the file included, that agree with no version.
-    private static int[] unexplained(byte[] found, List<byte[]> versions, FileSystemModel model) {
+    private static int[] unexplainedPositions(
+            byte[] found, List<byte[]> versions, FileSystemModel model) {
         return IntStream.rangeClosed(0, found.length)
-                .filter(i -> versions.stream().noneMatch(it -> at(it, i) == at(found, i)))
-                .filter(i -> !isFiller(at(found, i), i, versions, model))
+                .filter(i -> versions.stream().noneMatch(it -> byteAt(it, i) == byteAt(found, i)))
+                .filter(i -> !isFiller(byteAt(found, i), i, versions, model))
                 .limit(3)
                 .toArray();
     }

@@ -41,7 +41,7 @@ import java.util.concurrent.TimeUnit;
 /// What sockets do, alone on one machine: one line each, the same on every JVM.
 class SocketProgram {
 
-    private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private interface Body {
         Object run() throws Exception;
@@ -57,7 +57,7 @@ class SocketProgram {
         for (var name : CASES) {
             if (args.length == 0 || name.equals(args[0])) {
                 var method = SocketProgram.class.getDeclaredMethod(name);
-                System.out.println(name + ": " + said(() -> method.invoke(null)));
+                System.out.println(name + ": " + outcomeOf(() -> method.invoke(null)));
             }
         }
     }
@@ -65,7 +65,7 @@ class SocketProgram {
     private static final List<String> CASES = new ArrayList<>();
 
     /// What comes of it, or the exception without what differs from run to run.
-    private static String said(Body body) {
+    private static String outcomeOf(Body body) {
         try {
             return String.valueOf(body.run());
         } catch (Throwable thrown) {
@@ -94,13 +94,13 @@ class SocketProgram {
     }
 
     private static ServerSocket server() throws IOException {
-        return new ServerSocket(0, 50, HERE);
+        return new ServerSocket(0, 50, LOOPBACK);
     }
 
     /// Both ends of a connection.
-    private static Socket[] pair() throws Exception {
+    private static Socket[] connectedPair() throws Exception {
         try (var server = server()) {
-            var client = new Socket(HERE, server.getLocalPort());
+            var client = new Socket(LOOPBACK, server.getLocalPort());
             return new Socket[] {client, server.accept()};
         }
     }
@@ -120,16 +120,16 @@ class SocketProgram {
     }
 
     /// Whether something took as long as it should.
-    private static String took(long millis, Body body) {
+    private static String checkDuration(long millis, Body body) {
         long begin = System.nanoTime();
-        var result = said(body);
+        var result = outcomeOf(body);
         long took = (System.nanoTime() - begin) / 1_000_000;
         return result
                 + (took >= millis - 1 && took < millis + 2000 ? " in time" : " after " + took);
     }
 
     static Object echo() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[0].getOutputStream().write(bytes("ping"));
         var buffer = new byte[10];
         int read = ends[1].getInputStream().read(buffer);
@@ -144,7 +144,7 @@ class SocketProgram {
         try (var server = server()) {
             port = server.getLocalPort();
         }
-        return new Socket(HERE, port);
+        return new Socket(LOOPBACK, port);
     }
 
     static Object refusedChannel() throws Exception {
@@ -152,28 +152,28 @@ class SocketProgram {
         try (var server = server()) {
             port = server.getLocalPort();
         }
-        return SocketChannel.open(new InetSocketAddress(HERE, port));
+        return SocketChannel.open(new InetSocketAddress(LOOPBACK, port));
     }
 
     static Object readTimesOut() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[0].setSoTimeout(50);
-        return took(50, () -> ends[0].getInputStream().read());
+        return checkDuration(50, () -> ends[0].getInputStream().read());
     }
 
     static Object acceptTimesOut() throws Exception {
         try (var server = server()) {
             server.setSoTimeout(50);
-            return took(50, server::accept);
+            return checkDuration(50, server::accept);
         }
     }
 
     static Object closeWakesReader() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         var reader = async(() -> ends[0].getInputStream().read());
         Thread.sleep(50);
         ends[0].close();
-        return said(reader::get);
+        return outcomeOf(reader::get);
     }
 
     static Object closeWakesAccept() throws Exception {
@@ -181,11 +181,11 @@ class SocketProgram {
         var acceptor = async(server::accept);
         Thread.sleep(50);
         server.close();
-        return said(acceptor::get);
+        return outcomeOf(acceptor::get);
     }
 
     static Object interruptDoesNotWakeReader() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         var thread = new Thread[1];
         var reader =
                 async(() -> {
@@ -201,7 +201,7 @@ class SocketProgram {
     }
 
     static Object interruptClosesChannel() throws Exception {
-        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(HERE, 0));
+        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(LOOPBACK, 0));
                 var client = SocketChannel.open(server.getLocalAddress())) {
             var thread = new Thread[1];
             var reader =
@@ -211,72 +211,72 @@ class SocketProgram {
                     });
             Thread.sleep(50);
             thread[0].interrupt();
-            return said(reader::get) + " " + client.isOpen();
+            return outcomeOf(reader::get) + " " + client.isOpen();
         }
     }
 
     static Object resetByUnreadData() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[0].getOutputStream().write(1);
         Thread.sleep(20);
         ends[1].close();
         Thread.sleep(20);
-        return said(() -> ends[0].getInputStream().read())
+        return outcomeOf(() -> ends[0].getInputStream().read())
                 + "; "
-                + said(() -> ends[0].getInputStream().read())
+                + outcomeOf(() -> ends[0].getInputStream().read())
                 + "; "
-                + said(() -> {
+                + outcomeOf(() -> {
                     ends[0].getOutputStream().write(1);
                     return "written";
                 });
     }
 
     static Object resetByLinger() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[1].setSoLinger(true, 0);
         ends[1].close();
         Thread.sleep(20);
-        return said(() -> ends[0].getInputStream().read());
+        return outcomeOf(() -> ends[0].getInputStream().read());
     }
 
     static Object writeToClosed() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[1].close();
         Thread.sleep(20);
         ends[0].getOutputStream().write(1);
         Thread.sleep(20);
-        return said(() -> {
+        return outcomeOf(() -> {
             ends[0].getOutputStream().write(1);
             return "written";
         });
     }
 
     static Object writeChannelToClosed() throws Exception {
-        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(HERE, 0));
+        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(LOOPBACK, 0));
                 var client = SocketChannel.open(server.getLocalAddress())) {
             server.accept().close();
             Thread.sleep(20);
             client.write(ByteBuffer.wrap(bytes("a")));
             Thread.sleep(20);
-            return said(() -> client.write(ByteBuffer.wrap(bytes("b"))))
+            return outcomeOf(() -> client.write(ByteBuffer.wrap(bytes("b"))))
                     + "; "
-                    + said(() -> client.read(ByteBuffer.allocate(1)));
+                    + outcomeOf(() -> client.read(ByteBuffer.allocate(1)));
         }
     }
 
     static Object halfClosed() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[0].getOutputStream().write(bytes("question"));
         ends[0].shutdownOutput();
         var question = text(ends[1]);
         ends[1].getOutputStream().write(bytes("answer to " + question));
         ends[1].close();
-        return text(ends[0]) + "; " + said(() -> ends[0].getOutputStream());
+        return text(ends[0]) + "; " + outcomeOf(() -> ends[0].getOutputStream());
     }
 
     static Object portInUse() throws Exception {
         try (var server = server()) {
-            return new ServerSocket(server.getLocalPort(), 50, HERE);
+            return new ServerSocket(server.getLocalPort(), 50, LOOPBACK);
         }
     }
 
@@ -305,7 +305,7 @@ class SocketProgram {
 
     static Object unconnected() {
         var socket = new Socket();
-        return said(socket::getInputStream)
+        return outcomeOf(socket::getInputStream)
                 + "; "
                 + socket.getLocalPort()
                 + " "
@@ -315,7 +315,7 @@ class SocketProgram {
     }
 
     static Object options() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[0].setTcpNoDelay(true);
         ends[0].setKeepAlive(true);
         ends[0].setSoLinger(true, 3);
@@ -338,7 +338,7 @@ class SocketProgram {
     }
 
     static Object channelIsNotBlocking() throws Exception {
-        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(HERE, 0))) {
+        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(LOOPBACK, 0))) {
             server.configureBlocking(false);
             var nobody = server.accept();
             var client = SocketChannel.open();
@@ -359,11 +359,11 @@ class SocketProgram {
 
     static Object selector() throws Exception {
         try (var selector = Selector.open();
-                var server = ServerSocketChannel.open().bind(new InetSocketAddress(HERE, 0))) {
+                var server = ServerSocketChannel.open().bind(new InetSocketAddress(LOOPBACK, 0))) {
             server.configureBlocking(false);
             server.register(selector, SelectionKey.OP_ACCEPT);
             var said = new ArrayList<String>();
-            said.add(took(50, () -> selector.select(50)));
+            said.add(checkDuration(50, () -> selector.select(50)));
             var client = SocketChannel.open();
             client.configureBlocking(false);
             client.connect(server.getLocalAddress());
@@ -431,7 +431,7 @@ class SocketProgram {
 
     static Object asynchronous() throws Exception {
         try (var server =
-                AsynchronousServerSocketChannel.open().bind(new InetSocketAddress(HERE, 0))) {
+                AsynchronousServerSocketChannel.open().bind(new InetSocketAddress(LOOPBACK, 0))) {
             var accepting = server.accept();
             var client = AsynchronousSocketChannel.open();
             client.connect(server.getLocalAddress()).get();
@@ -462,10 +462,10 @@ class SocketProgram {
     }
 
     static Object datagrams() throws Exception {
-        try (var server = new DatagramSocket(0, HERE);
+        try (var server = new DatagramSocket(0, LOOPBACK);
                 var client = new DatagramSocket()) {
             server.setSoTimeout(50);
-            client.send(new DatagramPacket(bytes("hello"), 5, HERE, server.getLocalPort()));
+            client.send(new DatagramPacket(bytes("hello"), 5, LOOPBACK, server.getLocalPort()));
             var packet = new DatagramPacket(new byte[3], 3);
             server.receive(packet);
             boolean isFromClient = packet.getPort() == client.getLocalPort();
@@ -475,7 +475,7 @@ class SocketProgram {
                     + " "
                     + isFromClient
                     + " "
-                    + took(
+                    + checkDuration(
                             50,
                             () -> {
                                 server.receive(packet);
@@ -486,31 +486,32 @@ class SocketProgram {
 
     static Object datagramToNobody() throws Exception {
         int port;
-        try (var server = new DatagramSocket(0, HERE)) {
+        try (var server = new DatagramSocket(0, LOOPBACK)) {
             port = server.getLocalPort();
         }
         try (var client = DatagramChannel.open()) {
-            client.connect(new InetSocketAddress(HERE, port));
+            client.connect(new InetSocketAddress(LOOPBACK, port));
             client.write(ByteBuffer.wrap(bytes("a")));
             Thread.sleep(20);
-            return said(() -> client.read(ByteBuffer.allocate(1)));
+            return outcomeOf(() -> client.read(ByteBuffer.allocate(1)));
         }
     }
 
     static Object datagramTooLong() throws Exception {
         try (var socket = new DatagramSocket()) {
-            socket.send(new DatagramPacket(new byte[65_508], 65_508, HERE, 9));
+            socket.send(new DatagramPacket(new byte[65_508], 65_508, LOOPBACK, 9));
             return "sent";
         }
     }
 
     static Object loopbackInterface() throws Exception {
-        var loopback = NetworkInterface.getByInetAddress(HERE);
+        var loopback = NetworkInterface.getByInetAddress(LOOPBACK);
         return loopback.getName() + " " + loopback.isLoopback() + " " + loopback.isUp();
     }
 
     static Object web() throws Exception {
-        var server = com.sun.net.httpserver.HttpServer.create(new InetSocketAddress(HERE, 0), 0);
+        var server =
+                com.sun.net.httpserver.HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
         server.createContext(
                 "/",
                 exchange -> {
@@ -538,7 +539,7 @@ class SocketProgram {
     }
 
     static Object moreThanFits() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         var sent = new byte[10_000_000];
         var writer =
                 async(() -> {
@@ -550,11 +551,12 @@ class SocketProgram {
     }
 
     static Object virtualThreadIsInterrupted() throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         var said = new CompletableFuture<String>();
         var thread =
                 Thread.ofVirtual()
-                        .start(() -> said.complete(said(() -> ends[0].getInputStream().read())));
+                        .start(() ->
+                                said.complete(outcomeOf(() -> ends[0].getInputStream().read())));
         Thread.sleep(50);
         thread.interrupt();
         return said.get() + " " + ends[0].isClosed();
@@ -593,7 +595,8 @@ class SocketProgram {
             return List.of(
                     client.getOption(ExtendedSocketOptions.TCP_QUICKACK),
                     datagrams.getOption(ExtendedSocketOptions.IP_DONTFRAGMENT),
-                    said(() -> client.setOption(ExtendedSocketOptions.SO_INCOMING_NAPI_ID, 1)));
+                    outcomeOf(
+                            () -> client.setOption(ExtendedSocketOptions.SO_INCOMING_NAPI_ID, 1)));
         }
     }
 
@@ -602,19 +605,19 @@ class SocketProgram {
                 var second = new ServerSocket()) {
             first.setOption(StandardSocketOptions.SO_REUSEPORT, true);
             second.setOption(StandardSocketOptions.SO_REUSEPORT, true);
-            first.bind(new InetSocketAddress(HERE, 0));
+            first.bind(new InetSocketAddress(LOOPBACK, 0));
             second.bind(first.getLocalSocketAddress());
             for (int i = 0; i < 30; i++) {
-                new Socket(HERE, first.getLocalPort()).close();
+                new Socket(LOOPBACK, first.getLocalPort()).close();
             }
             first.accept().close();
             second.accept().close();
-            return said(() -> new ServerSocket(first.getLocalPort(), 1, HERE));
+            return outcomeOf(() -> new ServerSocket(first.getLocalPort(), 1, LOOPBACK));
         }
     }
 
     private static String withUrgentData(boolean inline, String urgent) throws Exception {
-        var ends = pair();
+        var ends = connectedPair();
         ends[1].setOOBInline(inline);
         for (byte value : bytes(urgent)) {
             ends[0].getOutputStream().write('a');
@@ -635,7 +638,7 @@ class SocketProgram {
     }
 
     static Object aDisconnectedChannelHasItsFirstAddressAgain() throws Exception {
-        try (var peer = DatagramChannel.open().bind(new InetSocketAddress(HERE, 0));
+        try (var peer = DatagramChannel.open().bind(new InetSocketAddress(LOOPBACK, 0));
                 var channel = DatagramChannel.open().bind(null)) {
             var first = channel.getLocalAddress();
             channel.connect(peer.getLocalAddress());
@@ -646,7 +649,7 @@ class SocketProgram {
     }
 
     /// Closes a connection with unsent data and a linger time.
-    private static String lingering(int seconds, boolean isRead) throws Exception {
+    private static String closeWithLinger(int seconds, boolean isRead) throws Exception {
         try (var server = server()) {
             var client = SocketChannel.open(server.getLocalSocketAddress());
             client.configureBlocking(false);
@@ -655,7 +658,7 @@ class SocketProgram {
             }
             client.configureBlocking(true);
             client.socket().setSoLinger(true, seconds);
-            return took(
+            return checkDuration(
                     1000,
                     () -> {
                         if (isRead) {
@@ -671,16 +674,16 @@ class SocketProgram {
     }
 
     static Object closeLingersUntilTheTimeIsOver() throws Exception {
-        return lingering(1, false);
+        return closeWithLinger(1, false);
     }
 
     static Object closeLingersUntilAllHasArrived() throws Exception {
-        return lingering(30, true);
+        return closeWithLinger(30, true);
     }
 
     static Object aThreadThatReadsIsRunnable() throws Exception {
-        var ends = pair();
-        var reader = new Thread(() -> said(() -> ends[0].getInputStream().read()));
+        var ends = connectedPair();
+        var reader = new Thread(() -> outcomeOf(() -> ends[0].getInputStream().read()));
         reader.start();
         Thread.sleep(100);
         var state = reader.getState();

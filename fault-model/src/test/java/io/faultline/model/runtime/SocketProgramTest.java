@@ -19,11 +19,11 @@ import java.util.List;
 @Tag("programs")
 class SocketProgramTest {
 
-    private static final Path PLAIN =
+    private static final Path GOLDEN_FILE =
             Path.of("src/test/resources/io/faultline/model/runtime/SocketProgram.txt");
 
     /// What the program says in a JVM of its own, with real sockets.
-    private static List<String> plain() throws IOException {
+    private static List<String> realOutput() throws IOException {
         if (Boolean.getBoolean("validation") || "write".equals(System.getProperty("golden"))) {
             var process =
                     new ProcessBuilder(
@@ -35,13 +35,13 @@ class SocketProgramTest {
                                     SocketProgram.class.getName())
                             .redirectError(ProcessBuilder.Redirect.INHERIT)
                             .start();
-            Files.createDirectories(PLAIN.getParent());
-            Files.write(PLAIN, process.getInputStream().readAllBytes());
+            Files.createDirectories(GOLDEN_FILE.getParent());
+            Files.write(GOLDEN_FILE, process.getInputStream().readAllBytes());
         }
-        return Files.readAllLines(PLAIN);
+        return Files.readAllLines(GOLDEN_FILE);
     }
 
-    private static List<String> virtual(String... arguments) {
+    private static List<String> simulatedOutput(String... arguments) {
         var run =
                 new TestRun(
                         Settings.of(1),
@@ -57,6 +57,6 @@ class SocketProgramTest {
 
     @Test
     void simulatedSocketsBehaveLikeLinuxSockets() throws IOException {
-        assertThat(virtual()).containsExactlyElementsOf(plain());
+        assertThat(simulatedOutput()).containsExactlyElementsOf(realOutput());
     }
 }

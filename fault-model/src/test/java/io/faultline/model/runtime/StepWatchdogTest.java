@@ -17,7 +17,7 @@ class StepWatchdogTest {
 
     /// The first verdict in a number of samples, between which the thread uses some processor time
     /// and the JVM loads some classes.
-    private static Optional<Stall> after(int samples, long nanos, int classes) {
+    private static Optional<Stall> verdictAfter(int samples, long nanos, int classes) {
         var watchdog = new StepWatchdog();
         return IntStream.range(0, samples)
                 .mapToObj(i -> watchdog.sample(i * nanos, (long) i * classes))
@@ -28,18 +28,18 @@ class StepWatchdogTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 20, 100})
     void aStepIsEndedByItsProcessorTimeWhateverTheLoad(int slowdown) {
-        assertThat(after(4 * slowdown, 2 * SECOND / slowdown, 0)).isEmpty();
-        assertThat(after(4 * slowdown + 1, 2 * SECOND / slowdown, 0)).contains(Stall.BUSY);
+        assertThat(verdictAfter(4 * slowdown, 2 * SECOND / slowdown, 0)).isEmpty();
+        assertThat(verdictAfter(4 * slowdown + 1, 2 * SECOND / slowdown, 0)).contains(Stall.BUSY);
     }
 
     @Test
     void aStepThatLoadsClassesIsNeverEnded() {
-        assertThat(after(1000, 2 * SECOND, 1)).isEmpty();
+        assertThat(verdictAfter(1000, 2 * SECOND, 1)).isEmpty();
     }
 
     @Test
     void aStepThatUsesNoProcessorTimeIsBlocked() {
-        assertThat(after(2, 0, 0)).isEmpty();
-        assertThat(after(3, 0, 0)).contains(Stall.BLOCKED);
+        assertThat(verdictAfter(2, 0, 0)).isEmpty();
+        assertThat(verdictAfter(3, 0, 0)).contains(Stall.BLOCKED);
     }
 }

@@ -35,7 +35,7 @@ import java.util.List;
 class SyncModeTest {
 
     private static final int CRASHES = 8;
-    private static final int BLOCK = 4096;
+    private static final int BLOCK_SIZE = 4096;
 
     @TempDir Path place;
 
@@ -49,23 +49,23 @@ class SyncModeTest {
 
     /// What a program does after it has renamed a file of one block and one hole.
     enum Sync {
-        FORCE_TRUE(true, open(it -> written(it, 0).force(true))),
-        FORCE_FALSE(false, open(it -> written(it, 0).force(false))),
+        FORCE_TRUE(true, open(it -> writeByte(it, 0).force(true))),
+        FORCE_FALSE(false, open(it -> writeByte(it, 0).force(false))),
         DESCRIPTOR_SYNC(true, Sync::syncDescriptor),
         O_SYNC(true, it -> Files.write(it, new byte[1], WRITE, SYNC)),
         O_DSYNC(false, it -> Files.write(it, new byte[1], WRITE, DSYNC)),
         RWS(true, it -> overwrite(it, "rws")),
         RWD(false, it -> overwrite(it, "rwd")),
-        MSYNC(false, open(it -> stored(it).force())),
+        MSYNC(false, open(it -> writeThroughMapping(it).force())),
         FSYNC_OF_STORES(true, open(Sync::storeAndForce)),
-        C_FSYNC(true, it -> inC(it, 0, "fsync")),
-        C_FDATASYNC(false, it -> inC(it, 0, "fdatasync")),
-        C_O_SYNC(true, it -> inC(it, 0x101000, "close")),
-        C_O_DSYNC(false, it -> inC(it, 0x1000, "close")),
-        FSYNC_OF_A_NEW_TIMESTAMP(true, it -> open(file -> file.force(true)).run(touched(it))),
-        FDATASYNC_OF_A_NEW_TIMESTAMP(false, it -> open(file -> file.force(false)).run(touched(it))),
-        FDATASYNC_OF_A_FILLED_HOLE(true, open(it -> written(it, BLOCK).force(false))),
-        FDATASYNC_OF_AN_APPEND(true, open(it -> written(it, 2 * BLOCK).force(false))),
+        C_FSYNC(true, it -> writeThroughLibc(it, 0, "fsync")),
+        C_FDATASYNC(false, it -> writeThroughLibc(it, 0, "fdatasync")),
+        C_O_SYNC(true, it -> writeThroughLibc(it, 0x101000, "close")),
+        C_O_DSYNC(false, it -> writeThroughLibc(it, 0x1000, "close")),
+        FSYNC_OF_A_NEW_TIMESTAMP(true, it -> open(file -> file.force(true)).run(touch(it))),
+        FDATASYNC_OF_A_NEW_TIMESTAMP(false, it -> open(file -> file.force(false)).run(touch(it))),
+        FDATASYNC_OF_A_FILLED_HOLE(true, open(it -> writeByte(it, BLOCK_SIZE).force(false))),
+        FDATASYNC_OF_AN_APPEND(true, open(it -> writeByte(it, 2 * BLOCK_SIZE).force(false))),
         FDATASYNC_OF_A_TRUNCATION(true, open(it -> it.truncate(1).force(false))),
         FDATASYNC_OF_A_NEW_FILE(true, _ -> forceData(Files.createTempFile(Path.of("."), "", ""))),
         FDATASYNC_OF_THE_DIRECTORY(true, _ -> forceData(Path.of(".")));
@@ -86,12 +86,12 @@ class SyncModeTest {
             };
         }
 
-        private static FileChannel written(FileChannel file, long position) throws IOException {
+        private static FileChannel writeByte(FileChannel file, long position) throws IOException {
             file.write(ByteBuffer.allocate(1), position);
             return file;
         }
 
-        private static Path touched(Path file) throws IOException {
+        private static Path touch(Path file) throws IOException {
             return Files.setLastModifiedTime(file, FileTime.fromMillis(0));
         }
 
@@ -101,14 +101,14 @@ class SyncModeTest {
             }
         }
 
-        private static MappedByteBuffer stored(FileChannel file) throws IOException {
+        private static MappedByteBuffer writeThroughMapping(FileChannel file) throws IOException {
             var memory = file.map(MapMode.READ_WRITE, 0, 1);
             memory.put((byte) 1);
             return memory;
         }
 
         private static void storeAndForce(FileChannel file) throws IOException {
-            stored(file);
+            writeThroughMapping(file);
             file.force(true);
         }
 
@@ -125,7 +125,7 @@ class SyncModeTest {
             }
         }
 
-        private static void inC(Path path, int flags, String last) throws Throwable {
+        private static void writeThroughLibc(Path path, int flags, String last) throws Throwable {
             long file = LibcTest.C.call("open", path.toString(), 1 | flags, 0);
             LibcTest.C.call("write", file, "a", 1);
             LibcTest.C.call(last, file);
@@ -146,8 +146,8 @@ class SyncModeTest {
             for (var path : List.of(OLD, OTHER)) {
                 try (var file = new RandomAccessFile(path.toFile(), "rws")) {
                     file.setLength(0);
-                    file.setLength(2 * BLOCK);
-                    file.write(new byte[BLOCK]);
+                    file.setLength(2 * BLOCK_SIZE);
+                    file.write(new byte[BLOCK_SIZE]);
                 }
             }
             var sync = Sync.valueOf(args[0]);

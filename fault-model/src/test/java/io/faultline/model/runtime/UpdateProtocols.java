@@ -22,7 +22,7 @@ final class UpdateProtocols {
 
     static final List<String> FILES = List.of("state", "promised", "log", "other/file");
 
-    private static final int PAGE = 4096;
+    private static final int PAGE_SIZE = 4096;
     private static final Path STATE = Path.of("state");
     private static final Path NEXT = Path.of("next");
     private static final Path PROMISED = Path.of("promised");
@@ -46,12 +46,12 @@ final class UpdateProtocols {
         }
     }
 
-    private static void done() {
+    private static void printDone() {
         System.out.println("done");
     }
 
     /// Checks that the last promised version is there, and promises the next.
-    private static String promise() throws IOException {
+    private static String promiseNextVersion() throws IOException {
         check(Files.readString(STATE).equals(Files.readString(PROMISED)));
         var version = version();
         Files.writeString(PROMISED, version, WRITE, DSYNC);
@@ -67,7 +67,7 @@ final class UpdateProtocols {
     private static FileChannel twoPages() throws IOException {
         var file = FileChannel.open(Path.of("pages"), CREATE, READ, WRITE);
         if (file.size() == 0) {
-            file.write(ByteBuffer.allocate(2 * PAGE));
+            file.write(ByteBuffer.allocate(2 * PAGE_SIZE));
             file.force(true);
         }
         return file;
@@ -77,15 +77,15 @@ final class UpdateProtocols {
     static class Header {
         public static void main(String[] args) throws IOException {
             try (var file = twoPages()) {
-                check(read(file, 0) <= read(file, PAGE));
+                check(read(file, 0) <= read(file, PAGE_SIZE));
                 var version = ByteBuffer.allocate(Long.BYTES).putLong(System.currentTimeMillis());
-                file.write(version.flip(), PAGE);
+                file.write(version.flip(), PAGE_SIZE);
                 if (args[0].equals("sync")) {
                     file.force(false);
                 }
                 file.write(version.flip(), 0);
             }
-            done();
+            printDone();
         }
     }
 
@@ -93,10 +93,10 @@ final class UpdateProtocols {
     static class Range {
         public static void main(String[] args) throws IOException {
             try (var file = twoPages()) {
-                check(read(file, 0) == read(file, PAGE));
+                check(read(file, 0) == read(file, PAGE_SIZE));
                 long version = System.currentTimeMillis();
-                var memory = file.map(MapMode.READ_WRITE, 0, 2 * PAGE);
-                memory.putLong(0, version).putLong(PAGE, version);
+                var memory = file.map(MapMode.READ_WRITE, 0, 2 * PAGE_SIZE);
+                memory.putLong(0, version).putLong(PAGE_SIZE, version);
                 int length = Integer.parseInt(args[1]);
                 if (args[0].equals("msync")) {
                     memory.force(0, length);
@@ -106,7 +106,7 @@ final class UpdateProtocols {
                     Files.write(Path.of("pages"), bytes, WRITE, DSYNC);
                 }
             }
-            done();
+            printDone();
         }
     }
 
@@ -117,10 +117,10 @@ final class UpdateProtocols {
                 int position = Integer.parseInt(args[0]);
                 check(read(file, 0) >= read(file, position));
                 long version = System.currentTimeMillis();
-                file.map(MapMode.READ_WRITE, 0, 2 * PAGE).putLong(0, version);
+                file.map(MapMode.READ_WRITE, 0, 2 * PAGE_SIZE).putLong(0, version);
                 file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, version), position);
             }
-            done();
+            printDone();
         }
     }
 
@@ -128,24 +128,24 @@ final class UpdateProtocols {
     static class WholePage {
         public static void main(String[] args) throws IOException {
             try (var file = twoPages()) {
-                for (long at = 0; at < file.size(); at += PAGE) {
-                    check(read(file, at) == read(file, at + PAGE - Long.BYTES));
+                for (long at = 0; at < file.size(); at += PAGE_SIZE) {
+                    check(read(file, at) == read(file, at + PAGE_SIZE - Long.BYTES));
                 }
-                file.truncate(2 * PAGE);
+                file.truncate(2 * PAGE_SIZE);
                 if (args[0].equals("hole")) {
-                    file.write(ByteBuffer.allocate(1), 4 * PAGE - 1);
+                    file.write(ByteBuffer.allocate(1), 4 * PAGE_SIZE - 1);
                 }
                 file.force(true);
                 long version = System.currentTimeMillis();
-                var page = ByteBuffer.allocate(PAGE).putLong(0, version);
+                var page = ByteBuffer.allocate(PAGE_SIZE).putLong(0, version);
                 file.write(
-                        page.putLong(PAGE - Long.BYTES, version),
-                        List.of("appended", "hole").contains(args[0]) ? 2 * PAGE : 0);
+                        page.putLong(PAGE_SIZE - Long.BYTES, version),
+                        List.of("appended", "hole").contains(args[0]) ? 2 * PAGE_SIZE : 0);
             }
             if (args[0].equals("deleted")) {
                 Files.delete(Path.of("pages"));
             }
-            done();
+            printDone();
         }
     }
 
@@ -157,7 +157,7 @@ final class UpdateProtocols {
             if (args[0].equals("sync")) {
                 sync(LOG);
             }
-            done();
+            printDone();
         }
     }
 
@@ -179,7 +179,7 @@ final class UpdateProtocols {
                     }
                 }
                 if (i == 0) {
-                    done();
+                    printDone();
                 }
                 Thread.sleep(19);
             }
@@ -189,14 +189,14 @@ final class UpdateProtocols {
     /// Renames a new state into place, and then syncs what the argument names.
     static class Rename {
         public static void main(String[] args) throws IOException {
-            sync(Files.writeString(NEXT, promise()));
+            sync(Files.writeString(NEXT, promiseNextVersion()));
             Files.move(NEXT, STATE, ATOMIC_MOVE);
             if (args[0].equals("appended")) {
                 sync(Files.writeString(LOG, "x", APPEND));
             } else {
                 sync(Path.of(args[0]));
             }
-            done();
+            printDone();
         }
     }
 
@@ -212,14 +212,14 @@ final class UpdateProtocols {
                 sync(Path.of("."));
             }
             Files.createFile(Path.of("marker"));
-            done();
+            printDone();
         }
     }
 
     /// Repeats a failed fsync, with or without the write before it.
     static class Retry {
         public static void main(String[] args) throws Exception {
-            var version = promise();
+            var version = promiseNextVersion();
             Thread.sleep(20);
             Files.writeString(STATE, version, WRITE);
             try {
@@ -231,7 +231,7 @@ final class UpdateProtocols {
                 }
                 sync(STATE);
                 if (Files.readString(STATE).equals(version)) {
-                    done();
+                    printDone();
                 }
             }
         }

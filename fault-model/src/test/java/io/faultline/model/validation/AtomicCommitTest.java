@@ -45,11 +45,11 @@ import java.util.stream.IntStream;
 class AtomicCommitTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int OTHERS = 5;
+    private static final int PARTICIPANTS = 5;
     private static final PartitionId P0 = new PartitionId(0);
-    private static final long REPAIRED = 200_000;
+    private static final long REPAIRED_AT_MILLIS = 200_000;
 
-    private static long messages(Settings settings) {
+    private static long messageCount(Settings settings) {
         return new TestRun(settings)
                 .at(0, new Migrate(0, P0, new PartitionId(settings.topology().partitions() - 1)))
                 .until(1000)
@@ -65,15 +65,15 @@ class AtomicCommitTest {
     @CsvSource({"2, 0", "3, 1", "5, 3", "8, 6"})
     void aMigrationTakesAsManyMessagesAsTheClosedFormSays(int takingPart, int replicas) {
         long between = 3L * takingPart - 1 - 2;
-        assertThat(messages(Migrations.of(takingPart, replicas))).isEqualTo(between);
+        assertThat(messageCount(Migrations.of(takingPart, replicas))).isEqualTo(between);
         // Negative control: who asks nobody needs a third.
         var legacy = Migrations.of(takingPart, replicas, "policy", CommitPolicy.RESTORE_ON_TIMEOUT);
-        assertThat(messages(legacy)).isEqualTo(between / 3);
+        assertThat(messageCount(legacy)).isEqualTo(between / 3);
     }
 
-    private static double blocked(double rate) {
+    private static double blockingProbability(double rate) {
         return 1
-                - IntStream.rangeClosed(1, OTHERS)
+                - IntStream.rangeClosed(1, PARTICIPANTS)
                         .mapToDouble(i -> i / (i + rate))
                         .reduce(1, (a, b) -> a * b);
     }
@@ -84,13 +84,13 @@ class AtomicCommitTest {
     /// @param rate crashes a second
     private static boolean isBlocked(double rate, long seed) {
         double crash = -Math.log(1 - new SplittableRandom(seed).nextDouble()) / rate;
-        if (crash > REPAIRED / 2000.0) {
+        if (crash > REPAIRED_AT_MILLIS / 2000.0) {
             return false;
         }
         var settings =
                 Migrations.of(
-                        OTHERS + 1,
-                        OTHERS - 1,
+                        PARTICIPANTS + 1,
+                        PARTICIPANTS - 1,
                         "phase",
                         Duration.ofHours(1),
                         "total",
@@ -99,29 +99,29 @@ class AtomicCommitTest {
                         new Exponential(1e9));
         var run =
                 new TestRun(settings.withoutMessages(), seed)
-                        .at(0, new Migrate(0, P0, new PartitionId(OTHERS)))
+                        .at(0, new Migrate(0, P0, new PartitionId(PARTICIPANTS)))
                         .during(
                                 Math.round(crash * 1000),
-                                REPAIRED,
+                                REPAIRED_AT_MILLIS,
                                 new Crash(List.of(P0), Selector.NOBODY))
-                        .until(REPAIRED);
+                        .until(REPAIRED_AT_MILLIS);
         boolean isBlocked =
                 run.trace()
                         .all(MigrationAborted.class)
                         .anyMatch(aborted -> aborted.cause() == AbortCause.CRASH);
         if (isBlocked) {
             // All are in doubt until the coordinator is repaired, and no longer.
-            assertThat(run.count(MigrationPromised.class)).isEqualTo(OTHERS);
+            assertThat(run.count(MigrationPromised.class)).isEqualTo(PARTICIPANTS);
             assertThat(run.brief(MigrationSettled.class))
-                    .hasSize(OTHERS)
-                    .allMatch(line -> line.startsWith(REPAIRED + " "));
+                    .hasSize(PARTICIPANTS)
+                    .allMatch(line -> line.startsWith(REPAIRED_AT_MILLIS + " "));
         }
         return isBlocked;
     }
 
     @Test
     void theClosedFormGivesThePublishedNumber() {
-        assertThat(blocked(0.01)).isCloseTo(0.0225035, within(1e-7));
+        assertThat(blockingProbability(0.01)).isCloseTo(0.0225035, within(1e-7));
     }
 
     /// Negative control: as if promises were waited for one after another.
@@ -131,10 +131,10 @@ class AtomicCommitTest {
     void aCrashBlocksAsOftenAsTheClosedFormSays(double rate, double precision, int runs) {
         var blocked = Replications.run(runs, 30, seed -> isBlocked(rate, seed));
         var proportion = new Proportion(blocked.stream().filter(it -> it).count(), runs);
-        assertThat(proportion.judge(blocked(rate), precision))
+        assertThat(proportion.judge(blockingProbability(rate), precision))
                 .as(proportion.toString())
                 .isEqualTo(Verdict.AGREES);
-        double inTurn = 1 - Math.pow(1 / (1 + rate), OTHERS);
+        double inTurn = 1 - Math.pow(1 / (1 + rate), PARTICIPANTS);
         assertThat(proportion.judge(inTurn, 1)).isEqualTo(Verdict.DISAGREES);
     }
 }

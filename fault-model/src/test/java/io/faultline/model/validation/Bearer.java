@@ -9,24 +9,24 @@ import java.util.List;
 public class Bearer {
 
     private final double limit;
-    private final double passedOn;
+    private final double transferredLoad;
     private final int[] failures;
-    private List<Bearer> others = List.of();
+    private List<Bearer> neighbours = List.of();
     private double load;
     private boolean hasFailed;
 
-    /// @param passedOn how much more each of the others bears when it fails
+    /// @param transferredLoad how much more each of the others bears when it fails
     /// @param failures counts those that have failed
-    Bearer(double load, double limit, double passedOn, int[] failures) {
+    Bearer(double load, double limit, double transferredLoad, int[] failures) {
         this.load = load;
         this.limit = limit;
-        this.passedOn = passedOn;
+        this.transferredLoad = transferredLoad;
         this.failures = failures;
     }
 
     /// Introduces those who bear more when it fails.
-    void meet(List<Bearer> others) {
-        this.others = others;
+    void setNeighbours(List<Bearer> others) {
+        this.neighbours = others;
     }
 
     /// It has to bear more.
@@ -35,8 +35,8 @@ public class Bearer {
         if (!hasFailed && load >= limit) {
             hasFailed = true;
             failures[0]++;
-            for (var other : others) {
-                other.bear(passedOn);
+            for (var other : neighbours) {
+                other.bear(transferredLoad);
             }
         }
     }

@@ -48,12 +48,12 @@ class CascadeTest {
             return IntStream.of(sizes).average().orElseThrow();
         }
 
-        double share(IntPredicate which) {
+        double fraction(IntPredicate which) {
             return (double) IntStream.of(sizes).filter(which).count() / sizes.length;
         }
     }
 
-    private static void agrees(Replications seen, double expected, double precision) {
+    private static void assertAgrees(Replications seen, double expected, double precision) {
         assertThat(seen.judge(expected, precision))
                 .as("%s for %s", seen, expected)
                 .isEqualTo(Verdict.AGREES);
@@ -64,14 +64,14 @@ class CascadeTest {
     /// The loading-dependent model of Dobson, Carreras and Newman, _A loading-dependent model of
     /// probabilistic cascading failure_, 2005: n components with a load between 0 and 1 bear d
     /// more, and each that fails at 1 has all others bear p more.
-    private record Shared(int components, double disturbance, double passedOn) {
+    private record Shared(int components, double disturbance, double transferredLoad) {
 
         /// The chance that so many fail: a quasi-binomial distribution that saturates.
-        double chance(int failures) {
+        double probability(int failures) {
             if (failures == components) {
-                return 1 - IntStream.range(0, components).mapToDouble(this::chance).sum();
+                return 1 - IntStream.range(0, components).mapToDouble(this::probability).sum();
             }
-            double borne = disturbance + failures * passedOn;
+            double borne = disturbance + failures * transferredLoad;
             double chance = disturbance * Math.pow(borne, failures - 1);
             for (int i = 1; i <= failures; i++) {
                 chance *= (double) (components - failures + i) / i;
@@ -80,16 +80,16 @@ class CascadeTest {
         }
 
         double mean() {
-            return IntStream.rangeClosed(0, components).mapToDouble(r -> r * chance(r)).sum();
+            return IntStream.rangeClosed(0, components).mapToDouble(r -> r * probability(r)).sum();
         }
 
-        void begin(int[] failures) {
+        void startCascade(int[] failures) {
             var chance = Kronos.random("loads");
             var all = new ArrayList<Bearer>();
             for (int i = 0; i < components; i++) {
-                all.add(new Bearer(chance.nextUniform(), 1, passedOn, failures));
+                all.add(new Bearer(chance.nextUniform(), 1, transferredLoad, failures));
             }
-            all.forEach(bearer -> bearer.meet(all));
+            all.forEach(bearer -> bearer.setNeighbours(all));
             all.forEach(bearer -> bearer.bear(disturbance));
         }
     }
@@ -100,18 +100,20 @@ class CascadeTest {
             int components, double disturbance, double passedOn, double mean, double none) {
         var system = new Shared(components, disturbance, passedOn);
         assertThat(system.mean()).isCloseTo(mean, within(1e-6));
-        assertThat(system.chance(0)).isCloseTo(none, within(1e-6));
+        assertThat(system.probability(0)).isCloseTo(none, within(1e-6));
 
         int each = PRECISE ? 20_000 : 200;
         var seen =
                 Replications.run(
-                        REPLICATIONS, components, seed -> Sizes.of(each, seed, system::begin));
+                        REPLICATIONS,
+                        components,
+                        seed -> Sizes.of(each, seed, system::startCascade));
         var means = Replications.of(seen, Sizes::mean);
-        agrees(means, mean, PRECISE ? 0.03 : 0.2);
+        assertAgrees(means, mean, PRECISE ? 0.03 : 0.2);
         for (int size = 0; size <= 3; size++) {
             int it = size;
-            var share = Replications.of(seen, all -> all.share(n -> n == it));
-            agrees(share, system.chance(size), PRECISE ? 0.1 : 0.5);
+            var share = Replications.of(seen, all -> all.fraction(n -> n == it));
+            assertAgrees(share, system.probability(size), PRECISE ? 0.1 : 0.5);
         }
         // Negative control: half as much more is passed on.
         var worse = new Shared(components, disturbance, 1.5 * passedOn);
@@ -134,13 +136,16 @@ class CascadeTest {
         assertThat(borelTanner(1, 0.5, 0)).isCloseTo(0.367879, within(1e-6));
         assertThat(borelTanner(1, 0.5, 5)).isCloseTo(0.037762, within(1e-6));
         var seen = epidemics(0.5);
-        agrees(Replications.of(seen, Sizes::mean), 2, PRECISE ? 0.03 : 0.2);
+        assertAgrees(Replications.of(seen, Sizes::mean), 2, PRECISE ? 0.03 : 0.2);
         for (int size = 0; size <= 5; size++) {
             int it = size;
-            var share = Replications.of(seen, all -> all.share(n -> n == it));
-            agrees(share, borelTanner(1, 0.5, size), PRECISE ? 0.1 : 0.5);
+            var share = Replications.of(seen, all -> all.fraction(n -> n == it));
+            assertAgrees(share, borelTanner(1, 0.5, size), PRECISE ? 0.1 : 0.5);
         }
-        agrees(Replications.of(seen, all -> all.share(n -> n >= 10)), 0.0275395, PRECISE ? 0.1 : 1);
+        assertAgrees(
+                Replications.of(seen, all -> all.fraction(n -> n >= 10)),
+                0.0275395,
+                PRECISE ? 0.1 : 1);
         // Negative control: each causes a little more.
         assertThat(Replications.of(epidemics(0.65), Sizes::mean).judge(2, 1))
                 .isEqualTo(Verdict.DISAGREES);
@@ -219,7 +224,9 @@ class CascadeTest {
                                                             0, threshold * its.size(), 1, failures))
                                             .toList();
                             for (int i = 0; i < n; i++) {
-                                all.get(i).meet(neighbours.get(i).stream().map(all::get).toList());
+                                all.get(i)
+                                        .setNeighbours(
+                                                neighbours.get(i).stream().map(all::get).toList());
                             }
                             var begin = new HashSet<Integer>();
                             while (begin.size() < Math.round(first * n)) {

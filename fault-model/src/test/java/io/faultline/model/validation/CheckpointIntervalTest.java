@@ -33,17 +33,17 @@ class CheckpointIntervalTest {
     private static final int REPLICATIONS = 30;
 
     /// δ, R and M.
-    record Costs(double write, double restart, double failures) {
+    record Costs(double checkpointTime, double restartTime, double meanTimeToFailure) {
 
         double slowdown(double interval) {
-            return failures
-                    * Math.exp(restart / failures)
-                    * Math.expm1((interval + write) / failures)
+            return meanTimeToFailure
+                    * Math.exp(restartTime / meanTimeToFailure)
+                    * Math.expm1((interval + checkpointTime) / meanTimeToFailure)
                     / interval;
         }
 
         /// The same in a simulated run in which a node crashes so many times.
-        double simulated(double interval, int crashes, long seed) {
+        double simulatedSlowdown(double interval, int crashes, long seed) {
             var checkpoints =
                     Settings.restoring(
                             "interval",
@@ -51,21 +51,21 @@ class CheckpointIntervalTest {
                             "blocking",
                             true,
                             "duration",
-                            seconds(write),
+                            seconds(checkpointTime),
                             "restart",
-                            seconds(restart));
+                            seconds(restartTime));
             var settings = Settings.of(1).recovery("strategy", checkpoints).withoutMessages();
             var run = new TestRun(settings, seed);
             var chance = new RandomStreams(seed).stream("crashes");
-            double at = write;
+            double at = checkpointTime;
             for (int i = 0; i < crashes; i++) {
-                at -= failures * Math.log(1 - chance.nextUniform());
+                at -= meanTimeToFailure * Math.log(1 - chance.nextUniform());
                 long millis = (long) (at * 1000);
                 run.during(millis, millis + 1, new Crash(TestRun.partitions(0), Selector.NOBODY));
             }
             run.until((long) (at * 1000));
             long segments = run.count(CheckpointWritten.class) - 1;
-            return (at - write) / (segments * interval);
+            return (at - checkpointTime) / (segments * interval);
         }
     }
 
@@ -82,9 +82,9 @@ class CheckpointIntervalTest {
     @CsvSource({"1440, 120, 116.690", "360, 60, 56.713", "15, 12.247, 9.1409"})
     void theFormulasGiveThePublishedIntervals(double failures, double young, double daly) {
         var write = minutes(5);
-        assertThat(CheckpointInterval.young(write, minutes(failures)).toMillis() / 60e3)
+        assertThat(CheckpointInterval.youngInterval(write, minutes(failures)).toMillis() / 60e3)
                 .isCloseTo(young, within(1e-3));
-        assertThat(CheckpointInterval.daly(write, minutes(failures)).toMillis() / 60e3)
+        assertThat(CheckpointInterval.dalyInterval(write, minutes(failures)).toMillis() / 60e3)
                 .isCloseTo(daly, within(1e-3));
     }
 
@@ -99,7 +99,7 @@ class CheckpointIntervalTest {
                 Replications.of(
                         REPLICATIONS,
                         17,
-                        seed -> costs.simulated(interval, PRECISE ? 6000 : 600, seed));
+                        seed -> costs.simulatedSlowdown(interval, PRECISE ? 6000 : 600, seed));
         assertThat(seen.judge(slowdown, PRECISE ? 0.005 : 0.02))
                 .as("%s for %s", seen, slowdown)
                 .isEqualTo(Verdict.AGREES);
@@ -111,16 +111,21 @@ class CheckpointIntervalTest {
     @Tag("slow")
     @Test
     void aSweepFindsTheComputedInterval() {
-        assertThat(best(new Costs(5, 10, 360))).isEqualTo(57);
-        assertThat(best(new Costs(20, 10, 360))).isEqualTo(114);
+        assertThat(bestInterval(new Costs(5, 10, 360))).isEqualTo(57);
+        assertThat(bestInterval(new Costs(20, 10, 360))).isEqualTo(114);
     }
 
-    private static int best(Costs costs) {
+    private static int bestInterval(Costs costs) {
         return IntStream.of(14, 28, 57, 114, 228)
                 .boxed()
                 .min(
                         Comparator.comparingDouble(interval ->
-                                Replications.of(4, 3, seed -> costs.simulated(interval, 1000, seed))
+                                Replications.of(
+                                                4,
+                                                3,
+                                                seed ->
+                                                        costs.simulatedSlowdown(
+                                                                interval, 1000, seed))
                                         .mean()))
                 .orElseThrow();
     }

@@ -47,18 +47,18 @@ class DetectorTest {
     private static final boolean PRECISE = Boolean.getBoolean("validation");
     private static final int REPLICATIONS = PRECISE ? 60 : 12;
     private static final double PRECISION = PRECISE ? 0.015 : 0.08;
-    private static final double CHANGE = PRECISE ? 1.05 : 1.25;
+    private static final double CONTROL_FACTOR = PRECISE ? 1.05 : 1.25;
     private static final int PARTITIONS = 50;
-    private static final int BEGINNING = 10; // seconds that do not count
+    private static final int WARM_UP_SECONDS = 10; // seconds that do not count
     private static final double NEVER = Double.POSITIVE_INFINITY;
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /// What a detector costs where nothing ever fails.
     ///
-    /// @param recurrence seconds from one mistake to the next
-    /// @param duration of a mistake, in seconds
+    /// @param mistakeRecurrence seconds from one mistake to the next
+    /// @param mistakeDuration of a mistake, in seconds
     /// @param accuracy the share of time without a mistake
-    record Quality(double recurrence, double duration, double accuracy) {}
+    record Quality(double mistakeRecurrence, double mistakeDuration, double accuracy) {}
 
     /// A detector that suspects when the heartbeat has not come that was due `shift` ago.
     ///
@@ -73,13 +73,13 @@ class DetectorTest {
         /// until then and none that is fresh now has come.
         Quality closedForm(DoubleUnaryOperator cdf) {
             double before = (1 - loss) * cdf.applyAsDouble(shift + 1);
-            double mistakes = before * noneFresh(0, cdf);
+            double mistakes = before * noFreshHeartbeatProbability(0, cdf);
             double mistaken = integral(cdf);
             return new Quality(1 / mistakes, mistaken / mistakes, 1 - mistaken);
         }
 
         /// The chance that no fresh heartbeat has come, `x` after a freshness point.
-        private double noneFresh(double x, DoubleUnaryOperator cdf) {
+        private double noFreshHeartbeatProbability(double x, DoubleUnaryOperator cdf) {
             double chance = 1;
             for (int j = 0; j <= (int) Math.ceil(shift); j++) {
                 double late = shift + x - j;
@@ -91,7 +91,7 @@ class DetectorTest {
         private double integral(DoubleUnaryOperator cdf) {
             int steps = 20_000;
             return IntStream.range(0, steps)
-                            .mapToDouble(i -> noneFresh((i + 0.5) / steps, cdf))
+                            .mapToDouble(i -> noFreshHeartbeatProbability((i + 0.5) / steps, cdf))
                             .sum()
                     / steps;
         }
@@ -132,9 +132,12 @@ class DetectorTest {
     @FieldSource("CASES")
     void theClosedFormGivesTheKnownNumbers(Case c) {
         var quality = c.closedForm(c.cdf());
-        assertThat(quality.recurrence())
-                .isCloseTo(c.published().recurrence(), within(c.published().recurrence() * 1e-4));
-        assertThat(quality.duration()).isCloseTo(c.published().duration(), within(1e-4));
+        assertThat(quality.mistakeRecurrence())
+                .isCloseTo(
+                        c.published().mistakeRecurrence(),
+                        within(c.published().mistakeRecurrence() * 1e-4));
+        assertThat(quality.mistakeDuration())
+                .isCloseTo(c.published().mistakeDuration(), within(1e-4));
         assertThat(quality.accuracy()).isCloseTo(c.published().accuracy(), within(1e-5));
     }
 
@@ -143,13 +146,24 @@ class DetectorTest {
     @ParameterizedTest
     @FieldSource("CASES")
     void theQualityOfServiceOfNfdSMatchesTheClosedForm(Case c) {
-        long seconds = 50 + (long) ((PRECISE ? 50 : 15) * c.published().recurrence());
+        long seconds = 50 + (long) ((PRECISE ? 50 : 15) * c.published().mistakeRecurrence());
         var runs = runs(c.detector(1), c.loss(), c.latency(), seconds);
-        agrees(Replications.of(runs, Quality::recurrence), c.published().recurrence(), PRECISION);
-        agrees(Replications.of(runs, Quality::duration), c.published().duration(), PRECISION);
+        assertAgrees(
+                Replications.of(runs, Quality::mistakeRecurrence),
+                c.published().mistakeRecurrence(),
+                PRECISION);
+        assertAgrees(
+                Replications.of(runs, Quality::mistakeDuration),
+                c.published().mistakeDuration(),
+                PRECISION);
         var accuracy = Replications.of(runs, run -> 1 - run.accuracy());
-        agrees(accuracy, 1 - c.published().accuracy(), PRECISION);
-        var later = runs(c.detector(CHANGE), c.loss(), c.latency(), seconds / (PRECISE ? 5 : 1));
+        assertAgrees(accuracy, 1 - c.published().accuracy(), PRECISION);
+        var later =
+                runs(
+                        c.detector(CONTROL_FACTOR),
+                        c.loss(),
+                        c.latency(),
+                        seconds / (PRECISE ? 5 : 1));
         var mistaken = Replications.of(later, run -> 1 - run.accuracy());
         assertThat(mistaken.judge(1 - c.published().accuracy(), 1)).isEqualTo(Verdict.DISAGREES);
     }
@@ -165,10 +179,13 @@ class DetectorTest {
         assumeTrue(PRECISE || published < 1000, "rare mistakes need `.ci/validate precision`");
         long seconds = 50 + (long) (6 * published);
         var latency = new Constant(10e6);
-        var runs = runs(missing(misses), loss, latency, seconds);
-        agrees(Replications.of(runs, Quality::recurrence), published, PRECISE ? 0.03 : 0.08);
-        var more = runs(missing(misses + 1), loss, latency, seconds);
-        assertThat(Replications.of(more, Quality::recurrence).judge(published, 1))
+        var runs = runs(missedHeartbeats(misses), loss, latency, seconds);
+        assertAgrees(
+                Replications.of(runs, Quality::mistakeRecurrence),
+                published,
+                PRECISE ? 0.03 : 0.08);
+        var more = runs(missedHeartbeats(misses + 1), loss, latency, seconds);
+        assertThat(Replications.of(more, Quality::mistakeRecurrence).judge(published, 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 
@@ -180,26 +197,26 @@ class DetectorTest {
         double published = 1 / (1 - 0.2);
         assertThat(published).isEqualTo(1.25);
         for (var latency : List.of(new Constant(10e6), new Uniform(9e6, 11e6))) {
-            var runs = runs(missing(2), 0.2, latency, 200);
-            agrees(Replications.of(runs, Quality::duration), published, 0.03);
+            var runs = runs(missedHeartbeats(2), 0.2, latency, 200);
+            assertAgrees(Replications.of(runs, Quality::mistakeDuration), published, 0.03);
         }
         var late =
                 new HeartbeatTimeout(
                         SECOND, Duration.ofMillis(2990), Crew.EVER, Duration.ofMillis(1));
         var runs = runs(late, 0.2, new Constant(10e6), 200);
-        var shorter = Replications.of(runs, Quality::duration);
+        var shorter = Replications.of(runs, Quality::mistakeDuration);
         assertThat(shorter.judge(published, 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(shorter.mean()).isCloseTo(0.26, within(0.03));
     }
 
-    private static MissedHeartbeats missing(int misses) {
+    private static MissedHeartbeats missedHeartbeats(int misses) {
         return new MissedHeartbeats(
                 misses,
                 Optional.empty(),
                 new HeartbeatSettings(SECOND, Crew.EVER, Duration.ZERO, new Coordinator()));
     }
 
-    private static void agrees(Replications estimate, double expected, double precision) {
+    private static void assertAgrees(Replications estimate, double expected, double precision) {
         assertThat(estimate.judge(expected, precision))
                 .as(estimate + " instead of " + expected)
                 .isEqualTo(Verdict.AGREES);
@@ -214,7 +231,7 @@ class DetectorTest {
         return Replications.run(
                 REPLICATIONS,
                 detector.hashCode(),
-                seed -> quality(unobserved(settings), seed, seconds));
+                seed -> measureQuality(unobserved(settings), seed, seconds));
     }
 
     private static ModelSettings unobserved(Settings settings) {
@@ -222,8 +239,8 @@ class DetectorTest {
     }
 
     /// Of all pairs together: mistakes that begin in the time, and how much of it they take.
-    private static Quality quality(ModelSettings settings, long seed, long seconds) {
-        var run = new TestRun(settings, seed).until((BEGINNING + seconds) * 1000 - 1);
+    private static Quality measureQuality(ModelSettings settings, long seed, long seconds) {
+        var run = new TestRun(settings, seed).until((WARM_UP_SECONDS + seconds) * 1000 - 1);
         var since = new double[PARTITIONS];
         double ended = 0;
         int mistakes = 0;
@@ -234,18 +251,18 @@ class DetectorTest {
                 double now = entry.time().nanos() / 1e9;
                 int rank = change.partition().rank();
                 if (change.to() == PartitionStatus.SUSPECTED) {
-                    since[rank] = Math.max(now, BEGINNING);
-                    mistakes += now < BEGINNING ? 0 : 1;
+                    since[rank] = Math.max(now, WARM_UP_SECONDS);
+                    mistakes += now < WARM_UP_SECONDS ? 0 : 1;
                 } else {
                     ended += Math.max(0, now - since[rank]);
-                    over += now < BEGINNING ? 0 : 1;
+                    over += now < WARM_UP_SECONDS ? 0 : 1;
                     since[rank] = NEVER;
                 }
             }
         }
         double mistaken = ended;
         for (double begun : since) {
-            mistaken += begun == NEVER ? 0 : BEGINNING + seconds - begun;
+            mistaken += begun == NEVER ? 0 : WARM_UP_SECONDS + seconds - begun;
         }
         double time = (double) seconds * PARTITIONS;
         // The part of a mistake that is cut off at the end makes up for the one at the beginning.
@@ -273,7 +290,7 @@ class DetectorTest {
                 .toArray();
     }
 
-    private static void isUniform(double[] times, double from, double to) {
+    private static void assertUniform(double[] times, double from, double to) {
         assertThat(times).hasSizeGreaterThan(999);
         for (double time : times) {
             assertThat(time).isBetween(from - 1e-6, to + 1e-6);
@@ -285,7 +302,7 @@ class DetectorTest {
     /// silence once a second only, which takes half a second longer.
     @Test
     void aTimeoutDetectorSuspectsACrashOneTimeoutAfterTheLastHeartbeat() {
-        isUniform(detectionTimes(timeout(1), 1000), 4.02, 5.02);
+        assertUniform(detectionTimes(timeout(1), 1000), 4.02, 5.02);
         var seldom = new Replications(detectionTimes(timeout(1000), 1000));
         assertThat(seldom.judge(4.52, 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(seldom.mean()).isCloseTo(5.02, within(0.1));
@@ -302,6 +319,6 @@ class DetectorTest {
                 new NfdS(
                         Duration.ofSeconds(2),
                         new HeartbeatSettings(SECOND, Crew.EVER, Duration.ZERO, new Coordinator()));
-        isUniform(detectionTimes(detector, 1000), 2, 3);
+        assertUniform(detectionTimes(detector, 1000), 2, 3);
     }
 }

@@ -29,10 +29,13 @@ class ElectionTimeTest {
 
     private static Voters voters(double latency, double from, double to) {
         return new Voters(
-                Voters.between(latency / 2, latency * 3 / 2), Voters.between(from, to), 5, 2);
+                Voters.uniformBetween(latency / 2, latency * 3 / 2),
+                Voters.uniformBetween(from, to),
+                5,
+                2);
     }
 
-    private static double[] sorted(int trials, LongToDoubleFunction trial) {
+    private static double[] sortedResults(int trials, LongToDoubleFunction trial) {
         return Replications.run(trials, 16, trial::applyAsDouble).stream()
                 .mapToDouble(Double::doubleValue)
                 .sorted()
@@ -61,13 +64,13 @@ class ElectionTimeTest {
     })
     void theMedianDowntimeIsAsPublished(
             double from, double to, double least, double most, double low, double high) {
-        double median = quantile(sorted(TRIALS, voters(2.5, from, to)::downtime), 0.5);
+        double median = quantile(sortedResults(TRIALS, voters(2.5, from, to)::downtime), 0.5);
         assertThat(median).isBetween(PRECISE ? least : low, PRECISE ? most : high);
     }
 
     @Test
     void withShortTimeoutsMeanAndMaximumDowntimeAreAsPublished() {
-        var downtimes = sorted(PRECISE ? 1000 : 200, voters(2.5, 12, 24)::downtime);
+        var downtimes = sortedResults(PRECISE ? 1000 : 200, voters(2.5, 12, 24)::downtime);
         assertThat(mean(downtimes)).isBetween(PRECISE ? 31.0 : 28.0, PRECISE ? 40.0 : 43.0);
         assertThat(downtimes[downtimes.length - 1]).isLessThan(220);
     }
@@ -86,19 +89,22 @@ class ElectionTimeTest {
     /// Negative control: one way takes 7.5 ms, as if the 15 ms were a round trip.
     @Test
     void triplingTheLatencyRaisesDowntimeAboveThePublishedRange() {
-        assertThat(quantile(sorted(60, voters(7.5, 150, 155)::downtime), 0.5)).isGreaterThan(400);
-        assertThat(mean(sorted(30, voters(7.5, 12, 24)::downtime))).isGreaterThan(60);
+        assertThat(quantile(sortedResults(60, voters(7.5, 150, 155)::downtime), 0.5))
+                .isGreaterThan(400);
+        assertThat(mean(sortedResults(30, voters(7.5, 12, 24)::downtime))).isGreaterThan(60);
     }
 
     /// Over distances of 30 to 40 ms with time-outs of 300 to 600 ms, an election takes about 475
     /// ms, and 99.9 % of them are over within 1.5 s. With all time-outs 10 % longer it does not.
     @Test
     void acrossAContinentElectionsTakeAsLongAsPublished() {
-        var voters = new Voters(Voters.between(30, 40), Voters.between(300, 600), 0, 0);
-        var longer = new Voters(Voters.between(30, 40), Voters.between(345, 690), 0, 0);
-        var times = sorted(PRECISE ? 10_000 : 400, voters::untilElected);
+        var voters =
+                new Voters(Voters.uniformBetween(30, 40), Voters.uniformBetween(300, 600), 0, 0);
+        var longer =
+                new Voters(Voters.uniformBetween(30, 40), Voters.uniformBetween(345, 690), 0, 0);
+        var times = sortedResults(PRECISE ? 10_000 : 400, voters::millisUntilElected);
         assertThat(mean(times)).isBetween(450.0, 490.0);
-        assertThat(mean(sorted(300, longer::untilElected))).isGreaterThan(490);
+        assertThat(mean(sortedResults(300, longer::millisUntilElected))).isGreaterThan(490);
         if (PRECISE) {
             assertThat(quantile(times, 0.999)).isBetween(1200.0, 1600.0);
         }

@@ -8,20 +8,20 @@ import io.faultline.kernel.random.Poisson;
 @Entity
 public class Epidemic {
 
-    private final Poisson caused;
+    private final Poisson secondaryFailures;
     private final int[] failures;
 
-    /// @param caused how many failures each one causes on average
+    /// @param secondaryFailures how many failures each one causes on average
     /// @param failures counts them
-    Epidemic(double caused, int[] failures) {
-        this.caused = new Poisson(caused);
+    Epidemic(double secondaryFailures, int[] failures) {
+        this.secondaryFailures = new Poisson(secondaryFailures);
         this.failures = failures;
     }
 
     /// Something fails.
     public void fail() {
         failures[0]++;
-        int others = (int) caused.sample(Kronos.random("caused"));
+        int others = (int) secondaryFailures.sample(Kronos.random("caused"));
         for (int i = 0; i < others; i++) {
             this.fail();
         }

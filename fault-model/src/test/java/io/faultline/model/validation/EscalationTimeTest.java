@@ -22,7 +22,7 @@ class EscalationTimeTest {
     private static final boolean PRECISE = Boolean.getBoolean("validation");
     private static final int REPLICATIONS = PRECISE ? 10_000 : 400;
     private static final double PRECISION = PRECISE ? 0.03 : 0.15;
-    private static final double LONG = 4;
+    private static final double LONG_RUN_SECONDS = 4;
 
     /// Negative control: one permit fewer, or two in place of one.
     @ParameterizedTest
@@ -42,21 +42,21 @@ class EscalationTimeTest {
     void meanTimeToEscalationMatchesAnIndependentSimulation(
             int partitions, int permits, double seconds) {
         assumeTrue(
-                PRECISE || seconds < LONG && partitions <= 100,
+                PRECISE || seconds < LONG_RUN_SECONDS && partitions <= 100,
                 "long cases run in `.ci/validate precision`");
         assertThat(
-                        untilLeftToAnOperator(
+                        timeToEscalation(
                                         partitions,
                                         permits,
                                         Math.min(REPLICATIONS, 400_000 / partitions))
                                 .judge(seconds, PRECISION))
                 .isEqualTo(Verdict.AGREES);
         int others = permits == 1 ? 2 : permits - 1;
-        assertThat(untilLeftToAnOperator(partitions, others, 100).judge(seconds, 1))
+        assertThat(timeToEscalation(partitions, others, 100).judge(seconds, 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 
-    private static Replications untilLeftToAnOperator(int partitions, int permits, int runs) {
+    private static Replications timeToEscalation(int partitions, int permits, int runs) {
         var crew = new Crew(partitions, 1, 0.225, permits);
         var recovery = new Exponential(crew.repair() * Crew.SECOND);
         return Replications.of(

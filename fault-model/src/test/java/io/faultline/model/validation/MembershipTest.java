@@ -39,7 +39,7 @@ class MembershipTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
 
-    private static double choose(int n, int k) {
+    private static double binomial(int n, int k) {
         return k < 0 || k > n
                 ? 0
                 : IntStream.rangeClosed(1, k)
@@ -51,12 +51,12 @@ class MembershipTest {
 
     /// The chance that more than t of the 2t + 1 who watch a member lie, if each ring is in an
     /// order of its own: of a binomial distribution.
-    private static double badlyWatched(int members, int liars, int tolerance) {
+    private static double lyingMajorityProbability(int members, int liars, int tolerance) {
         double chance = liars / (members - 1.0);
         int rings = 2 * tolerance + 1;
         return IntStream.rangeClosed(tolerance + 1, rings)
                 .mapToDouble(k ->
-                        choose(rings, k) * Math.pow(chance, k) * Math.pow(1 - chance, rings - k))
+                        binomial(rings, k) * Math.pow(chance, k) * Math.pow(1 - chance, rings - k))
                 .sum();
     }
 
@@ -65,7 +65,8 @@ class MembershipTest {
     @Tag("slow")
     void aMemberIsWatchedByTooManyLiarsAsOftenAsTheClosedFormSays(
             int members, int liars, int tolerance, double expected) {
-        assertThat(badlyWatched(members, liars, tolerance)).isCloseTo(expected, within(1e-6));
+        assertThat(lyingMajorityProbability(members, liars, tolerance))
+                .isCloseTo(expected, within(1e-6));
         int trials = PRECISE ? 200_000 : 6000;
         var view = MembershipView.first(members);
         long bad =
@@ -77,7 +78,8 @@ class MembershipTest {
                                             new MonitoringRings(members, 2 * tolerance + 1, seed);
                                     return IntStream.range(0, rings.count())
                                                     .map(ring ->
-                                                            rings.watcher(ring, members - 1, view))
+                                                            rings.monitorOf(
+                                                                    ring, members - 1, view))
                                                     .filter(watcher -> watcher < liars)
                                                     .count()
                                             > tolerance;
@@ -89,37 +91,37 @@ class MembershipTest {
         assertThat(proportion.judge(expected, PRECISE ? 0.08 : 0.5))
                 .as(proportion.toString())
                 .isEqualTo(Verdict.AGREES);
-        assertThat(proportion.judge(badlyWatched(members, liars * 3 / 2, tolerance), 1))
+        assertThat(proportion.judge(lyingMajorityProbability(members, liars * 3 / 2, tolerance), 1))
                 .isEqualTo(Verdict.DISAGREES);
     }
 
     // Who leaves together.
 
-    private static final int WATCHED_BY = 10;
+    private static final int MONITORS_PER_MEMBER = 10;
 
     /// The chance that the first of two failures is taken to be the only one: of 10 accusations
     /// against each, that come in any order, one has `high` before the other has `low`.
-    private static double conflict(int high, int low) {
+    private static double conflictProbability(int high, int low) {
         return 2
                 * IntStream.range(0, low)
                         .mapToDouble(b ->
-                                choose(WATCHED_BY, high - 1)
-                                        * choose(WATCHED_BY, b)
-                                        / choose(2 * WATCHED_BY, high - 1 + b)
-                                        * (WATCHED_BY - high + 1)
-                                        / (2 * WATCHED_BY - high + 1 - b))
+                                binomial(MONITORS_PER_MEMBER, high - 1)
+                                        * binomial(MONITORS_PER_MEMBER, b)
+                                        / binomial(2 * MONITORS_PER_MEMBER, high - 1 + b)
+                                        * (MONITORS_PER_MEMBER - high + 1)
+                                        / (2 * MONITORS_PER_MEMBER - high + 1 - b))
                         .sum();
     }
 
     /// Whether whoever hears the accusations in some order wants only one to leave at first.
     private static boolean isConflict(Cut cut, long seed) {
         var order = new ArrayList<Integer>();
-        IntStream.range(0, 2 * WATCHED_BY).forEach(i -> order.add(i % 2));
+        IntStream.range(0, 2 * MONITORS_PER_MEMBER).forEach(i -> order.add(i % 2));
         Collections.shuffle(order, new Random(seed));
         var heard = new TreeMap<Integer, Integer>();
         for (int accused : order) {
             heard.merge(accused, 1, Integer::sum);
-            var leaving = cut.leaving(heard);
+            var leaving = cut.membersToRemove(heard);
             if (!leaving.isEmpty()) {
                 return leaving.size() < 2;
             }
@@ -137,7 +139,7 @@ class MembershipTest {
         "9, 1, 0.00012", "9, 2, 0.00109", "9, 3, 0.00548", "9, 4, 0.01977"
     })
     void theConflictRateOfCutDetectionMatchesTheClosedForm(int high, int low, double published) {
-        double expected = conflict(high, low);
+        double expected = conflictProbability(high, low);
         assertThat(expected).isCloseTo(published, within(6e-5));
         int trials = PRECISE ? 2_000_000 : 20_000;
         long conflicts =
@@ -154,7 +156,8 @@ class MembershipTest {
                 .isEqualTo(Verdict.AGREES);
         assertThat(proportion.halfWidth()).isLessThan(0.01);
         if (expected > 0.005) {
-            assertThat(proportion.judge(conflict(high + 1, low), 1)).isEqualTo(Verdict.DISAGREES);
+            assertThat(proportion.judge(conflictProbability(high + 1, low), 1))
+                    .isEqualTo(Verdict.DISAGREES);
         }
     }
 
@@ -165,14 +168,14 @@ class MembershipTest {
     }
 
     /// How many members lead if all leave one after another, in random order.
-    private static double leaders(int members, Precedence order, long seed) {
+    private static double leaderCount(int members, Precedence order, long seed) {
         var leaving = new ArrayList<NodeId>();
         IntStream.range(0, members).forEach(i -> leaving.add(new NodeId("n" + i)));
         Collections.shuffle(leaving, new Random(seed));
         var settings =
                 Settings.of(members)
                         .with(GroupOfViews.scripted())
-                        .protocol("leadership", Orders.by(order));
+                        .protocol("leadership", Orders.viewOrder(order));
         var run = new TestRun(settings.withoutMessages(), seed);
         for (int i = 0; i < members; i++) {
             run.at(10 + 10L * i, new ChangeView(List.of(leaving.get(i)), List.of()));
@@ -187,7 +190,8 @@ class MembershipTest {
     void withSortedIdOrderTheMeanNumberOfLeadersIsTheHarmonicNumber() {
         assertThat(harmonic(10)).isCloseTo(2.92897, within(1e-5));
         int runs = PRECISE ? 12_000 : 500;
-        var leaders = Replications.of(runs, 10, seed -> leaders(10, Precedence.SORTED_ID, seed));
+        var leaders =
+                Replications.of(runs, 10, seed -> leaderCount(10, Precedence.SORTED_ID, seed));
         assertThat(leaders.judge(harmonic(10), PRECISE ? 0.01 : 0.05))
                 .as(leaders.toString())
                 .isEqualTo(Verdict.AGREES);
@@ -197,18 +201,18 @@ class MembershipTest {
     /// Negative control: where the order changes with the view, so does the leader.
     @Test
     void ringHashOrderProducesFarMoreLeadersThanSortedIdOrder() {
-        var leaders = Replications.of(100, 10, seed -> leaders(10, Precedence.RING_HASH, seed));
+        var leaders = Replications.of(100, 10, seed -> leaderCount(10, Precedence.RING_HASH, seed));
         assertThat(leaders.judge(harmonic(10), 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(leaders.mean()).isGreaterThan(7);
     }
 
     /// How many messages it takes to find a leader on a ring on which all want to lead.
-    private static double messages(int members, long seed) {
+    private static double electionMessageCount(int members, long seed) {
         var settings =
                 Settings.of(members)
                         .with(Settings.network(Settings.millis(1), Probability.NEVER))
                         .with(GroupOfViews.scripted())
-                        .protocol("leadership", Orders.by(Precedence.RING_ELECTION));
+                        .protocol("leadership", Orders.viewOrder(Precedence.RING_ELECTION));
         return new TestRun(settings, seed)
                 .until(members + 5L)
                 .trace()
@@ -225,7 +229,7 @@ class MembershipTest {
         double expected = members * harmonic(members);
         assertThat(expected).isCloseTo(published, within(1e-3));
         int runs = PRECISE ? 5000 : 500;
-        var messages = Replications.of(runs, members, seed -> messages(members, seed));
+        var messages = Replications.of(runs, members, seed -> electionMessageCount(members, seed));
         assertThat(messages.judge(expected, PRECISE ? 0.01 : 0.05))
                 .as(messages.toString())
                 .isEqualTo(Verdict.AGREES);

@@ -47,13 +47,18 @@ class RetriesTest {
     private static final int REPLICATIONS = PRECISE ? 40 : 20;
 
     /// How long a client waits on average before it asks again, in services.
-    private static final int APART = PRECISE ? 200 : 40;
+    private static final int MEAN_RETRY_DELAY = PRECISE ? 200 : 40;
 
     /// @param erlangs how many workers the requests would keep busy
-    /// @param blocked the share of all attempts that find all workers busy
-    /// @param lost the share of all requests
+    /// @param blockedFraction the share of all attempts that find all workers busy
+    /// @param lostFraction the share of all requests
     /// @param attempts how often a client asks on average
-    record Case(double erlangs, int retries, double blocked, double lost, double attempts) {}
+    record Case(
+            double erlangs,
+            int retries,
+            double blockedFraction,
+            double lostFraction,
+            double attempts) {}
 
     static final List<Case> CASES =
             List.of(
@@ -67,14 +72,14 @@ class RetriesTest {
         double blocked = 0;
         double attempts = 1;
         for (int i = 0; i < 1000; i++) {
-            blocked = busy(erlangs * attempts);
+            blocked = erlangLoss(erlangs * attempts);
             attempts = (1 - Math.pow(blocked, retries + 1)) / (1 - blocked);
         }
         return new Case(erlangs, retries, blocked, Math.pow(blocked, retries + 1), attempts);
     }
 
     /// Erlang's loss formula, by its recursion.
-    private static double busy(double erlangs) {
+    private static double erlangLoss(double erlangs) {
         double busy = 1;
         for (int workers = 1; workers <= 10; workers++) {
             busy = erlangs * busy / (workers + erlangs * busy);
@@ -138,8 +143,8 @@ class RetriesTest {
     @FieldSource("CASES")
     void theClosedFormGivesThePublishedNumbers(Case c) {
         var computed = fixedPoint(c.erlangs(), c.retries());
-        assertThat(computed.blocked()).isCloseTo(c.blocked(), within(1e-6));
-        assertThat(computed.lost()).isCloseTo(c.lost(), within(1e-6));
+        assertThat(computed.blockedFraction()).isCloseTo(c.blockedFraction(), within(1e-6));
+        assertThat(computed.lostFraction()).isCloseTo(c.lostFraction(), within(1e-6));
         assertThat(computed.attempts()).isCloseTo(c.attempts(), within(1e-6));
     }
 
@@ -147,23 +152,29 @@ class RetriesTest {
     @Test
     void attemptCountsAndRejectionRatesMatchTheClosedForm() {
         var expected = CASES.getFirst();
-        var runs = Replications.run(REPLICATIONS, 27, seed -> measured(8, 3, APART, seed));
+        var runs =
+                Replications.run(REPLICATIONS, 27, seed -> measured(8, 3, MEAN_RETRY_DELAY, seed));
         var higher = fixedPoint(8.4, 3);
         double precision = PRECISE ? 0.02 : 0.1;
-        agrees(Replications.of(runs, Case::blocked), expected.blocked(), precision);
-        agrees(Replications.of(runs, Case::attempts), expected.attempts(), precision);
-        disagrees(Replications.of(runs, Case::blocked), higher.blocked());
-        disagrees(Replications.of(runs, Case::attempts), higher.attempts());
-        var lost = Replications.of(runs, Case::lost);
-        assertThat(lost.judge(expected.lost(), PRECISE ? 0.1 : 1)).isEqualTo(Verdict.AGREES);
-        disagrees(lost, fixedPoint(8, 0).lost());
+        assertAgrees(
+                Replications.of(runs, Case::blockedFraction),
+                expected.blockedFraction(),
+                precision);
+        assertAgrees(Replications.of(runs, Case::attempts), expected.attempts(), precision);
+        assertDisagrees(Replications.of(runs, Case::blockedFraction), higher.blockedFraction());
+        assertDisagrees(Replications.of(runs, Case::attempts), higher.attempts());
+        var lost = Replications.of(runs, Case::lostFraction);
+        assertThat(lost.judge(expected.lostFraction(), PRECISE ? 0.1 : 1))
+                .isEqualTo(Verdict.AGREES);
+        assertDisagrees(lost, fixedPoint(8, 0).lostFraction());
     }
 
     /// Negative control: clients that ask again soon find the same workers busy.
     @Test
     void closelySpacedRetriesDeviateFromTheClosedForm() {
         var runs = Replications.run(REPLICATIONS, 28, seed -> measured(8, 3, 1, seed));
-        disagrees(Replications.of(runs, Case::blocked), CASES.getFirst().blocked());
+        assertDisagrees(
+                Replications.of(runs, Case::blockedFraction), CASES.getFirst().blockedFraction());
     }
 
     /// A client that sends its request once more after a time h without an answer does so as often
@@ -173,7 +184,7 @@ class RetriesTest {
     @Test
     void hedgingAtThe95thPercentileCostsFivePercent() {
         double after = -Math.log(0.05);
-        var run = hedged(after, PRECISE ? 100_000 : 4000);
+        var run = runHedged(after, PRECISE ? 100_000 : 4000);
         long requests = run.count(RequestAnswered.class);
         var repeated = new Proportion(run.count(RequestRepeated.class), requests);
         assertThat(repeated.judge(0.05, PRECISE ? 0.04 : 0.2)).isEqualTo(Verdict.AGREES);
@@ -188,7 +199,7 @@ class RetriesTest {
     }
 
     /// Ten requests a second, each of which takes 1 s on average and delays no other.
-    private static TestRun hedged(double after, long seconds) {
+    private static TestRun runHedged(double after, long seconds) {
         var clients =
                 new ClientSettings(
                         Duration.ofHours(1),
@@ -249,13 +260,13 @@ class RetriesTest {
         assertThat(users / latency).isNotCloseTo(perSecond, within(50 * 5 * precision));
     }
 
-    private static void agrees(Replications replications, double expected, double precision) {
+    private static void assertAgrees(Replications replications, double expected, double precision) {
         assertThat(replications.judge(expected, precision))
                 .as("%s for %s", replications, expected)
                 .isEqualTo(Verdict.AGREES);
     }
 
-    private static void disagrees(Replications replications, double expected) {
+    private static void assertDisagrees(Replications replications, double expected) {
         assertThat(replications.judge(expected, 1))
                 .as("%s for %s", replications, expected)
                 .isEqualTo(Verdict.DISAGREES);

@@ -39,9 +39,9 @@ class RetryStormTest {
 
     private static final boolean PRECISE = Boolean.getBoolean("validation");
     private static final int CAPACITY = 300;
-    private static final int BEGIN = 5;
-    private static final int OUTAGE = 10;
-    private static final int END = BEGIN + OUTAGE;
+    private static final int OUTAGE_START = 5;
+    private static final int OUTAGE_SECONDS = 10;
+    private static final int OUTAGE_END = OUTAGE_START + OUTAGE_SECONDS;
 
     /// What clients ask for and get, second by second.
     ///
@@ -73,8 +73,8 @@ class RetryStormTest {
             var run =
                     new TestRun(model, seed)
                             .during(
-                                    BEGIN * 1000,
-                                    END * 1000,
+                                    OUTAGE_START * 1000,
+                                    OUTAGE_END * 1000,
                                     new Pause(Selector.of(new NodeId("n0"))))
                             .until(seconds * 1000L);
             var storm = new Storm(new double[seconds], new double[seconds], new double[seconds]);
@@ -85,17 +85,17 @@ class RetryStormTest {
                             case RequestRepeated _ -> storm.count(storm.offered, now);
                             case RequestAnswered answer -> {
                                 storm.count(storm.answered, now);
-                                storm.arrives(now - answer.latency().toNanos());
+                                storm.onArrival(now - answer.latency().toNanos());
                             }
                             case RequestFailed failure ->
-                                    storm.arrives(now - failure.after().toNanos());
+                                    storm.onArrival(now - failure.after().toNanos());
                             default -> {}
                         }
                     });
             return storm;
         }
 
-        private void arrives(long since) {
+        private void onArrival(long since) {
             count(arrived, since);
             count(offered, since);
         }
@@ -110,29 +110,29 @@ class RetryStormTest {
 
         /// How long after the outage the first ten seconds begin in which nine of ten requests are
         /// answered in time; as long as the run if none do.
-        double recovery() {
-            for (int from = END; from + 10 < answered.length; from++) {
+        double recoverySeconds() {
+            for (int from = OUTAGE_END; from + 10 < answered.length; from++) {
                 if (mean(answered, from, from + 10) >= 0.9 * mean(arrived, from, from + 10)) {
-                    return from - END;
+                    return from - OUTAGE_END;
                 }
             }
             return answered.length;
         }
     }
 
-    private static double backlogEnds(int perSecond, int retries) {
+    private static double backlogDrainSeconds(int perSecond, int retries) {
         double backlog = 0;
         for (int i = 0; i <= retries; i++) {
-            backlog += perSecond * (OUTAGE - i);
+            backlog += perSecond * (OUTAGE_SECONDS - i);
         }
         return (backlog - CAPACITY) / (CAPACITY - (1 + retries) * perSecond);
     }
 
     @Test
     void theClosedFormGivesThePublishedNumbers() {
-        assertThat(backlogEnds(140, 1)).isCloseTo(118, within(0.01));
-        assertThat(backlogEnds(280, 0)).isCloseTo(125, within(0.01));
-        assertThat(backlogEnds(100, 1)).isCloseTo(16, within(0.01));
+        assertThat(backlogDrainSeconds(140, 1)).isCloseTo(118, within(0.01));
+        assertThat(backlogDrainSeconds(280, 0)).isCloseTo(125, within(0.01));
+        assertThat(backlogDrainSeconds(100, 1)).isCloseTo(16, within(0.01));
     }
 
     @Test
@@ -142,19 +142,19 @@ class RetryStormTest {
         var storm = Storm.of(280, 1, seconds, Optional.empty(), 1);
         assertThat(Storm.mean(storm.answered, from, seconds - 5)).isZero();
         assertThat(Storm.mean(storm.offered, from, seconds - 5)).isBetween(532.0, 588.0);
-        assertThat(storm.recovery()).isEqualTo(seconds);
+        assertThat(storm.recoverySeconds()).isEqualTo(seconds);
     }
 
     /// Negative control: the same clients, and a queue in which none of them loses patience.
     @Test
     void aShortQueueHasNoStorm() {
-        assertThat(Storm.of(280, 1, 60, Optional.of(100), 1).recovery()).isLessThan(10);
+        assertThat(Storm.of(280, 1, 60, Optional.of(100), 1).recoverySeconds()).isLessThan(10);
     }
 
     @ParameterizedTest
     @CsvSource({"140, 1", "280, 0", "100, 1"})
     void underLowerLoadTheServerRecoversOnceTheBacklogIsDrained(int perSecond, int retries) {
-        double expected = backlogEnds(perSecond, retries);
+        double expected = backlogDrainSeconds(perSecond, retries);
         int runs = PRECISE ? 40 : 2;
         double mean =
                 Replications.of(
@@ -162,7 +162,7 @@ class RetryStormTest {
                                 perSecond,
                                 seed ->
                                         Storm.of(perSecond, retries, 250, Optional.empty(), seed)
-                                                .recovery())
+                                                .recoverySeconds())
                         .mean();
         assertThat(mean).isCloseTo(expected, within((PRECISE ? 0.1 : 0.2) * expected));
     }

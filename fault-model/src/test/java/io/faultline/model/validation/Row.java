@@ -10,19 +10,19 @@ import io.faultline.kernel.random.Normal;
 @Entity
 public class Row {
 
-    private static final Distribution HOP = new Normal(10e6, 2e6);
+    private static final Distribution MESSAGE_LATENCY = new Normal(10e6, 2e6);
 
     private long version;
     private int writes;
 
     /// How long a message is on its way.
-    static long hop() {
-        return Math.abs(Math.round(HOP.sample(Kronos.random("hop"))));
+    static long sampleLatency() {
+        return Math.abs(Math.round(MESSAGE_LATENCY.sample(Kronos.random("hop"))));
     }
 
     /// A client reads the row.
     public void read(Writer client) {
-        Kronos.sleep(hop());
+        Kronos.sleep(sampleLatency());
         client.change(version);
     }
 
@@ -33,7 +33,7 @@ public class Row {
         writes++;
         boolean succeeds = read == version;
         version += succeeds ? 1 : 0;
-        Kronos.sleep(hop());
+        Kronos.sleep(sampleLatency());
         client.answered(succeeds);
     }
 

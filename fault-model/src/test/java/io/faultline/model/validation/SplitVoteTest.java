@@ -41,14 +41,14 @@ class SplitVoteTest {
     private static final boolean PRECISE = Boolean.getBoolean("validation");
     private static final int MEMBERS = 5;
 
-    private static double chance(int up, double latency) {
+    private static double splitVoteProbability(int up, double latency) {
         return IntStream.rangeClosed(up - MEMBERS / 2, up)
                 .mapToDouble(
-                        k -> choose(up, k) * Math.pow(latency, k) * Math.pow(1 - latency, up - k))
+                        k -> binomial(up, k) * Math.pow(latency, k) * Math.pow(1 - latency, up - k))
                 .sum();
     }
 
-    private static double choose(int n, int k) {
+    private static double binomial(int n, int k) {
         return IntStream.rangeClosed(1, k)
                 .mapToDouble(i -> (n - k + i) / (double) i)
                 .reduce(1, (a, b) -> a * b);
@@ -56,10 +56,10 @@ class SplitVoteTest {
 
     @Test
     void theClosedFormsGiveThePublishedNumbers() {
-        assertThat(chance(4, 0.01)).isCloseTo(0.000592, within(1e-6));
-        assertThat(chance(4, 0.1)).isCloseTo(0.0523, within(1e-4));
-        assertThat(chance(4, 0.2)).isCloseTo(0.1808, within(1e-4));
-        assertThat(chance(3, 0.2)).isCloseTo(0.4880, within(1e-4));
+        assertThat(splitVoteProbability(4, 0.01)).isCloseTo(0.000592, within(1e-6));
+        assertThat(splitVoteProbability(4, 0.1)).isCloseTo(0.0523, within(1e-4));
+        assertThat(splitVoteProbability(4, 0.2)).isCloseTo(0.1808, within(1e-4));
+        assertThat(splitVoteProbability(3, 0.2)).isCloseTo(0.4880, within(1e-4));
     }
 
     /// Twice the latency in the closed form must be noticed, or 10 % more where it is to be
@@ -71,20 +71,20 @@ class SplitVoteTest {
         int runs = PRECISE ? precise : 600;
         var voters =
                 new Voters(
-                        Voters.between(100 * latency, 100 * latency),
-                        Voters.between(150, 250),
+                        Voters.uniformBetween(100 * latency, 100 * latency),
+                        Voters.uniformBetween(150, 250),
                         0,
                         0);
         long split =
-                Replications.run(runs, up, seed -> voters.splits(MEMBERS - up, seed)).stream()
+                Replications.run(runs, up, seed -> voters.hasSplitVote(MEMBERS - up, seed)).stream()
                         .filter(without -> without)
                         .count();
         var proportion = new Proportion(split, runs);
-        assertThat(proportion.judge(chance(up, latency), PRECISE ? 0.05 : precision))
+        assertThat(proportion.judge(splitVoteProbability(up, latency), PRECISE ? 0.05 : precision))
                 .as(proportion.toString())
                 .isEqualTo(Verdict.AGREES);
         double off = latency * (PRECISE ? 1.1 : 2);
-        assertThat(proportion.judge(chance(up, off), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(proportion.judge(splitVoteProbability(up, off), 1)).isEqualTo(Verdict.DISAGREES);
     }
 
     /// One election in 1700, so that it takes many to tell; twice the latency must be noticed.
@@ -92,20 +92,20 @@ class SplitVoteTest {
     @Tag("slow")
     void theSplitVoteRateMatchesTheClosedFormAtLowLatency() {
         int runs = 300_000;
-        var voters = new Voters(Voters.between(1, 1), Voters.between(150, 250), 0, 0);
+        var voters = new Voters(Voters.uniformBetween(1, 1), Voters.uniformBetween(150, 250), 0, 0);
         long split =
-                Replications.run(runs, 1, seed -> voters.splits(1, seed)).stream()
+                Replications.run(runs, 1, seed -> voters.hasSplitVote(1, seed)).stream()
                         .filter(without -> without)
                         .count();
         var proportion = new Proportion(split, runs);
-        assertThat(proportion.judge(chance(4, 0.01), 0.25))
+        assertThat(proportion.judge(splitVoteProbability(4, 0.01), 0.25))
                 .as(proportion.toString())
                 .isEqualTo(Verdict.AGREES);
-        assertThat(proportion.judge(chance(4, 0.02), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(proportion.judge(splitVoteProbability(4, 0.02), 1)).isEqualTo(Verdict.DISAGREES);
     }
 
     /// How many lead at the end, if each member is on either side by chance.
-    private static long leaders(int members, Leadership leadership, long seed) {
+    private static long leaderCount(int members, Leadership leadership, long seed) {
         var chance = new SplittableRandom(seed);
         var side =
                 IntStream.range(0, members)
@@ -127,24 +127,25 @@ class SplitVoteTest {
             int members, double expected, int other) {
         int runs = PRECISE ? 50_000 : 400;
         var election = RecordCopier.in(Elections.ofFive(), "first", Optional.empty());
-        var leaders = Replications.run(runs, members, seed -> leaders(members, election, seed));
+        var leaders = Replications.run(runs, members, seed -> leaderCount(members, election, seed));
         assertThat(leaders).allMatch(count -> count <= 1);
         var none = new Proportion(leaders.stream().filter(count -> count == 0).count(), runs);
-        assertThat(even(members)).isCloseTo(expected, within(1e-6));
+        assertThat(evenSplitProbability(members)).isCloseTo(expected, within(1e-6));
         assertThat(none.judge(expected, PRECISE ? 0.03 : 0.3))
                 .as(none.toString())
                 .isEqualTo(Verdict.AGREES);
-        assertThat(none.judge(even(other), 1)).isEqualTo(Verdict.DISAGREES);
+        assertThat(none.judge(evenSplitProbability(other), 1)).isEqualTo(Verdict.DISAGREES);
     }
 
-    private static double even(int members) {
-        return choose(members, members / 2) / Math.pow(2, members);
+    private static double evenSplitProbability(int members) {
+        return binomial(members, members / 2) / Math.pow(2, members);
     }
 
     /// Negative control: members that ask nobody.
     @Test
     void leadershipWithoutVotingAllowsALeaderOnEachSideOfASplit() {
-        var leaders = Replications.run(100, 1, seed -> leaders(4, Elections.withoutVotes(), seed));
+        var leaders =
+                Replications.run(100, 1, seed -> leaderCount(4, Elections.withoutVotes(), seed));
         assertThat(leaders).anyMatch(count -> count > 1);
     }
 }

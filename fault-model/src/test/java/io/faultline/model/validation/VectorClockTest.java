@@ -39,7 +39,7 @@ class VectorClockTest {
 
     record Letter(VectorClock clock, long time) implements OwnMessage {}
 
-    private record Step(String actor, VectorClock clock, long time) {}
+    private record Step(String actor, VectorClock clock, long lamportTime) {}
 
     /// All that the actors of a run did.
     private static final class History {
@@ -61,7 +61,7 @@ class VectorClockTest {
     static class Chatter extends Guest {
         private final History history;
         private VectorClock clock = VectorClock.ZERO;
-        private long time;
+        private long lamportTime;
 
         Chatter(String name, Node host, History history) {
             super(name, host);
@@ -83,7 +83,7 @@ class VectorClockTest {
             var others = history.actors;
             var to = others.get(Kronos.random("whom/" + this).nextInt(others.size()));
             if (to != this) {
-                send(to, new Letter(clock, time));
+                send(to, new Letter(clock, lamportTime));
             }
             awaitNext();
         }
@@ -92,21 +92,21 @@ class VectorClockTest {
         protected void handle(Message message) {
             var letter = (Letter) message;
             clock = clock.join(letter.clock());
-            time = Math.max(time, letter.time());
+            lamportTime = Math.max(lamportTime, letter.time());
             step();
         }
 
         private void step() {
             clock = clock.next(toString());
-            time++;
+            lamportTime++;
             Kronos.observe(new Stepped(history.steps.size()));
-            history.steps.add(new Step(toString(), clock, time));
+            history.steps.add(new Step(toString(), clock, lamportTime));
         }
     }
 
     /// For each step those that happened before it: the last of the same actor, and the one that
     /// caused it.
-    private static List<BitSet> before(TestRun run, History history) {
+    private static List<BitSet> causalPredecessors(TestRun run, History history) {
         var before = new ArrayList<BitSet>();
         var last = new HashMap<String, Integer>();
         run.trace().stream()
@@ -134,7 +134,7 @@ class VectorClockTest {
     }
 
     /// How often a rule is wrong about pairs of steps.
-    private static long errors(
+    private static long countErrors(
             History history, List<BitSet> before, BiPredicate<Step, Step> isBefore) {
         var random = new SplittableRandom(32);
         long errors = 0;
@@ -158,12 +158,12 @@ class VectorClockTest {
             actors.put("C" + i, new Chat(history, i));
         }
         var run = new TestRun(settings.protocol("actors", actors)).until(3000);
-        var before = before(run, history);
+        var before = causalPredecessors(run, history);
         assertThat(before).hasSameSizeAs(history.steps).hasSizeGreaterThan(3000);
 
-        assertThat(errors(history, before, (a, b) -> a.clock().isBefore(b.clock()))).isZero();
+        assertThat(countErrors(history, before, (a, b) -> a.clock().isBefore(b.clock()))).isZero();
         assertThat(
-                        errors(
+                        countErrors(
                                 history,
                                 before,
                                 (a, b) ->
@@ -172,10 +172,11 @@ class VectorClockTest {
                                                 && !a.clock().isConcurrentWith(b.clock())))
                 .isZero();
         // Negative control: a smaller number says too much, though never too little.
-        assertThat(errors(history, before, (a, b) -> a.time() < b.time())).isGreaterThan(100);
+        assertThat(countErrors(history, before, (a, b) -> a.lamportTime() < b.lamportTime()))
+                .isGreaterThan(100);
         for (int i = 0; i < before.size(); i++) {
-            long time = history.steps.get(i).time();
-            assertThat(before.get(i).stream().mapToLong(a -> history.steps.get(a).time()))
+            long time = history.steps.get(i).lamportTime();
+            assertThat(before.get(i).stream().mapToLong(a -> history.steps.get(a).lamportTime()))
                     .allMatch(earlier -> earlier < time);
         }
     }

@@ -32,11 +32,13 @@ import java.util.stream.IntStream;
 record Voters(Distribution latency, Distribution timeout, double write, int ineligible) {
 
     private static final int MEMBERS = 5;
-    private static final double MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
 
     /// A time between two others, each as likely as any.
-    static Distribution between(double from, double to) {
-        return from == to ? new Constant(from * MILLI) : new Uniform(from * MILLI, to * MILLI);
+    static Distribution uniformBetween(double from, double to) {
+        return from == to
+                ? new Constant(from * NANOS_PER_MILLI)
+                : new Uniform(from * NANOS_PER_MILLI, to * NANOS_PER_MILLI);
     }
 
     private ModelSettings settings() {
@@ -52,7 +54,7 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
                         "timeout",
                         timeout,
                         "write",
-                        new Constant(write * MILLI),
+                        new Constant(write * NANOS_PER_MILLI),
                         "ineligible",
                         last);
         return Settings.of(MEMBERS)
@@ -70,32 +72,33 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
                                 .subList(0, dead)
                                 .forEach(node ->
                                         Kronos.after(
-                                                (long) (after * MILLI),
+                                                (long) (after * NANOS_PER_MILLI),
                                                 Turn.FAULT.ofNobody(),
                                                 () -> node.crash(() -> {}))));
     }
 
-    private static boolean isSecond(Observed what) {
+    private static boolean isLaterElection(Observed what) {
         return what instanceof LeaderElected elected && elected.term() > 1;
     }
 
     /// How long it takes to elect another leader when the first crashes at the start.
-    double untilElected(long seed) {
-        return 1000 * crash(1, 0, seed).until(Voters::isSecond).seconds();
+    double millisUntilElected(long seed) {
+        return 1000 * crash(1, 0, seed).until(Voters::isLaterElection).seconds();
     }
 
     /// Whether the first term after some have crashed has no leader.
-    boolean splits(int dead, long seed) {
+    boolean hasSplitVote(int dead, long seed) {
         var run =
                 crash(dead, 0, seed)
-                        .until(what -> isSecond(what) || what instanceof ElectionFailed);
+                        .until(what -> isLaterElection(what) || what instanceof ElectionFailed);
         return run.trace().all(LeaderElected.class).noneMatch(elected -> elected.term() == 2);
     }
 
     /// How long it takes until all others have heard from another leader, from a crash of the first
     /// at any time between two of its heartbeats.
     double downtime(long seed) {
-        double crashed = new SplittableRandom(seed).nextDouble() * timeout.min() / 2 / MILLI;
+        double crashed =
+                new SplittableRandom(seed).nextDouble() * timeout.min() / 2 / NANOS_PER_MILLI;
         return 1000 * crash(1, crashed, seed).until(new AllFollow()).seconds() - crashed;
     }
 
@@ -105,7 +108,7 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
                 .until(millis)
                 .trace()
                 .all(LeaderElected.class)
-                .noneMatch(Voters::isSecond);
+                .noneMatch(Voters::isLaterElection);
     }
 
     /// Waits until those who are left follow one leader.

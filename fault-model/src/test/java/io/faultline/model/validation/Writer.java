@@ -19,13 +19,13 @@ public class Writer {
 
     /// Reads what it will change.
     public void begin() {
-        Kronos.sleep(Row.hop());
+        Kronos.sleep(Row.sampleLatency());
         row.read(this);
     }
 
     /// Writes what it has changed.
     public void change(long version) {
-        Kronos.sleep(Row.hop());
+        Kronos.sleep(Row.sampleLatency());
         row.write(this, version);
     }
 

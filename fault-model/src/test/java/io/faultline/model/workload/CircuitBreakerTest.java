@@ -21,64 +21,64 @@ class CircuitBreakerTest {
             new CircuitBreaker(new BreakerSettings(5, Duration.ofSeconds(60), 3));
 
     /// A request that takes no time.
-    private boolean ask(long second, boolean succeeds) {
+    private boolean tryRequest(long second, boolean succeeds) {
         var period = breaker.admit(second * SECOND);
-        period.ifPresent(it -> breaker.ended(it, succeeds, second * SECOND));
+        period.ifPresent(it -> breaker.recordOutcome(it, succeeds, second * SECOND));
         return period.isPresent();
     }
 
-    private void open() {
+    private void tripBreaker() {
         for (int second = 1; second <= 5; second++) {
-            assertThat(ask(second, false)).isTrue();
+            assertThat(tryRequest(second, false)).isTrue();
         }
         assertThat(breaker.state()).isEqualTo(BreakerState.OPEN);
     }
 
     @Test
     void theBreakerOpensAfterFiveConsecutiveFailuresAndHalfOpensAMinuteLater() {
-        open();
-        assertThat(ask(64, true)).isFalse();
-        assertThat(ask(65, true)).isTrue();
+        tripBreaker();
+        assertThat(tryRequest(64, true)).isFalse();
+        assertThat(tryRequest(65, true)).isTrue();
         assertThat(breaker.state()).isEqualTo(BreakerState.HALF_OPEN);
-        ask(66, true);
-        ask(67, true);
+        tryRequest(66, true);
+        tryRequest(67, true);
         assertThat(breaker.state()).isEqualTo(BreakerState.CLOSED);
     }
 
     @Test
     void aSuccessResetsTheFailureCount() {
         for (int second = 1; second <= 9; second++) {
-            ask(second, second == 5);
+            tryRequest(second, second == 5);
         }
         assertThat(breaker.state()).isEqualTo(BreakerState.CLOSED);
     }
 
     @Test
     void aFailedTrialRequestReopensTheBreakerForAnotherMinute() {
-        open();
-        ask(65, true);
-        ask(66, false);
-        assertThat(ask(125, true)).isFalse();
-        assertThat(ask(126, true)).isTrue();
+        tripBreaker();
+        tryRequest(65, true);
+        tryRequest(66, false);
+        assertThat(tryRequest(125, true)).isFalse();
+        assertThat(tryRequest(126, true)).isTrue();
     }
 
     @Test
     void aHalfOpenBreakerAdmitsAtMostThreeTrialRequests() {
-        open();
+        tripBreaker();
         var period = breaker.admit(65 * SECOND).orElseThrow();
         assertThat(breaker.admit(65 * SECOND)).isPresent();
         assertThat(breaker.admit(65 * SECOND)).isPresent();
         assertThat(breaker.admit(65 * SECOND)).isEmpty();
-        breaker.ended(period, true, 66 * SECOND);
+        breaker.recordOutcome(period, true, 66 * SECOND);
         assertThat(breaker.admit(66 * SECOND)).isEmpty();
     }
 
     @Test
     void aHalfOpenBreakerIgnoresFailuresOfRequestsFromBeforeItOpened() {
         var old = breaker.admit(0).orElseThrow();
-        open();
-        ask(65, true);
-        breaker.ended(old, false, 66 * SECOND);
+        tripBreaker();
+        tryRequest(65, true);
+        breaker.recordOutcome(old, false, 66 * SECOND);
         assertThat(breaker.state()).isEqualTo(BreakerState.HALF_OPEN);
     }
 
@@ -102,14 +102,14 @@ class CircuitBreakerTest {
             double failing, double requests, double share) {
         var measured = Cycles.of(failing, 5, 20_000);
         assertThat(measured.requestsUntilOpen()).isCloseTo(requests, within(0.03 * requests));
-        assertThat(measured.shareOpen()).isCloseTo(share, within(0.01));
+        assertThat(measured.fractionOpen()).isCloseTo(share, within(0.01));
         // Negative control: a breaker with a failure less is off.
         var other = Cycles.of(failing, 4, 20_000);
         assertThat(other.requestsUntilOpen()).isLessThan(0.7 * requests);
-        assertThat(other.shareOpen()).isGreaterThan(share + 0.005);
+        assertThat(other.fractionOpen()).isGreaterThan(share + 0.005);
     }
 
-    private record Cycles(double requestsUntilOpen, double shareOpen) {
+    private record Cycles(double requestsUntilOpen, double fractionOpen) {
 
         /// Follows a breaker until it has opened and closed so often.
         static Cycles of(double failing, int failures, int cycles) {
@@ -136,7 +136,7 @@ class CircuitBreakerTest {
                 closed += before == BreakerState.CLOSED ? 1 : 0;
                 var during = breaker.state();
                 boolean succeeds = random.nextDouble() >= failing;
-                breaker.ended(period.getAsLong(), succeeds, Math.round(now * SECOND));
+                breaker.recordOutcome(period.getAsLong(), succeeds, Math.round(now * SECOND));
                 if (breaker.state() == BreakerState.OPEN) {
                     openedAt = now;
                     openings++;

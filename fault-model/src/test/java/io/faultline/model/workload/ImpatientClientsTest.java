@@ -54,18 +54,20 @@ class ImpatientClientsTest {
 
     private static final Selector N0 = Selector.of(new NodeId("n0"));
     private static final Fault CRASH = new Crash(List.of(), N0);
-    private static final Fault CUT = new Isolation(N0, Isolation.Direction.BOTH, List.of());
-    private static final Fault DEAF = new Isolation(N0, Isolation.Direction.IN, List.of());
-    private static final Fault MUTE = new Isolation(N0, Isolation.Direction.OUT, List.of());
+    private static final Fault ISOLATION = new Isolation(N0, Isolation.Direction.BOTH, List.of());
+    private static final Fault INBOUND_ISOLATION =
+            new Isolation(N0, Isolation.Direction.IN, List.of());
+    private static final Fault OUTBOUND_ISOLATION =
+            new Isolation(N0, Isolation.Direction.OUT, List.of());
     private static final Fault PAUSE = new Pause(N0);
 
     static List<Fault> outages() {
-        return List.of(CRASH, CUT, DEAF, MUTE, PAUSE);
+        return List.of(CRASH, ISOLATION, INBOUND_ISOLATION, OUTBOUND_ISOLATION, PAUSE);
     }
 
     /// A node that starts again refuses requests until it is told that it may serve; these do not.
     static List<Fault> silences() {
-        return List.of(CUT, DEAF, MUTE, PAUSE);
+        return List.of(ISOLATION, INBOUND_ISOLATION, OUTBOUND_ISOLATION, PAUSE);
     }
 
     /// Clients that wait for a second and give up.
@@ -103,7 +105,7 @@ class ImpatientClientsTest {
     }
 
     /// Something happens from 2 s to 5 s.
-    private static TestRun disturbed(Fault fault, ClientSettings clients, Object... changes) {
+    private static TestRun runWithFault(Fault fault, ClientSettings clients, Object... changes) {
         return new TestRun(system(clients, changes), 1).during(2000, 5000, fault).until(30_000);
     }
 
@@ -123,7 +125,8 @@ class ImpatientClientsTest {
                 Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
     }
 
-    private static <K> SortedMap<K, Long> answers(TestRun run, Function<RequestAnswered, K> key) {
+    private static <K> SortedMap<K, Long> responseCounts(
+            TestRun run, Function<RequestAnswered, K> key) {
         return count(run.trace().all(RequestAnswered.class).map(key));
     }
 
@@ -131,8 +134,8 @@ class ImpatientClientsTest {
     void latencyIsTheRoundTripPlusTheServiceTime() {
         var run = run(clients());
         assertThat(run.count(RequestAnswered.class)).isBetween(900L, 1100L);
-        assertThat(answers(run, a -> a.attempts())).containsOnlyKeys(1);
-        assertThat(answers(run, a -> a.latency().toMillis()).firstKey()).isEqualTo(11);
+        assertThat(responseCounts(run, a -> a.attempts())).containsOnlyKeys(1);
+        assertThat(responseCounts(run, a -> a.latency().toMillis()).firstKey()).isEqualTo(11);
     }
 
     /// The same requests come whether or not there is an outage, so all of them must be accounted
@@ -143,7 +146,7 @@ class ImpatientClientsTest {
         long all = run(clients()).count(RequestAnswered.class);
         for (int retries : List.of(0, 2)) {
             var hedged = clients("retries", retries, "hedge", Optional.of(Duration.ofMillis(300)));
-            var run = disturbed(outage, hedged);
+            var run = runWithFault(outage, hedged);
             assertThat(run.count(RequestFailed.class)).isPositive();
             assertThat(run.count(RequestAnswered.class) + run.count(RequestFailed.class))
                     .isEqualTo(all);
@@ -153,35 +156,37 @@ class ImpatientClientsTest {
     @ParameterizedTest
     @MethodSource("silences")
     void latencyCountsFromTheFirstAttemptOn(Fault outage) {
-        var run = disturbed(outage, clients("retries", 5));
+        var run = runWithFault(outage, clients("retries", 5));
         assertThat(run.count(RequestFailed.class)).isZero();
-        assertThat(answers(run, a -> a.latency().toSeconds() - a.attempts())).containsOnlyKeys(-1L);
-        assertThat(answers(run, a -> a.attempts()).lastKey()).isEqualTo(4);
+        assertThat(responseCounts(run, a -> a.latency().toSeconds() - a.attempts()))
+                .containsOnlyKeys(-1L);
+        assertThat(responseCounts(run, a -> a.attempts()).lastKey()).isEqualTo(4);
     }
 
     /// Negative control: nothing of what was sent into a cut arrives once it is over, unless a
     /// client still waits for it.
     @Test
     void anAbandonedRequestIsNotRetransmitted() {
-        var run = disturbed(CUT, clients());
+        var run = runWithFault(ISOLATION, clients());
         assertThat(run.count(AnswerUnwanted.class)).isZero();
-        assertThat(disturbed(PAUSE, clients()).count(AnswerUnwanted.class)).isBetween(150L, 250L);
+        assertThat(runWithFault(PAUSE, clients()).count(AnswerUnwanted.class))
+                .isBetween(150L, 250L);
     }
 
     @Test
     void retriesBackOffExponentially() {
         var backoff = new Backoff(Duration.ofSeconds(1), 2, Duration.ofHours(1), new None());
-        var run = disturbed(CUT, clients("retries", 3, "backoff", Optional.of(backoff)));
+        var run = runWithFault(ISOLATION, clients("retries", 3, "backoff", Optional.of(backoff)));
         // A time-out and a wait of 1 s, then another and one of 2 s.
-        assertThat(answers(run, a -> a.attempts() + " after " + a.latency().toSeconds()))
+        assertThat(responseCounts(run, a -> a.attempts() + " after " + a.latency().toSeconds()))
                 .containsOnlyKeys("1 after 0", "2 after 2", "3 after 5");
     }
 
     @Test
     void aRetryBudgetLimitsRetries() {
         var budget = Optional.of(new RetryBudget(new Probability(0.1), 10));
-        var free = disturbed(CRASH, clients("retries", 5));
-        var run = disturbed(CRASH, clients("retries", 5, "budget", budget));
+        var free = runWithFault(CRASH, clients("retries", 5));
+        var run = runWithFault(CRASH, clients("retries", 5, "budget", budget));
         assertThat(free.count(RequestRepeated.class)).isGreaterThan(500);
         // 10 that were saved, and a tenth of about 300 requests.
         assertThat(run.count(RequestRepeated.class)).isBetween(30L, 50L);
@@ -192,7 +197,7 @@ class ImpatientClientsTest {
     /// Of three partitions one is recovered, and for that time all refuse operations.
     @Test
     void clientsAlsoRetryRefusedRequests() {
-        var patience = clients("retries", 100, "backoff", Optional.of(every(20)));
+        var patience = clients("retries", 100, "backoff", Optional.of(fixedBackoff(20)));
         var workload =
                 RecordCopier.in(
                         Settings.workload(100, Settings.millis(1)),
@@ -217,16 +222,16 @@ class ImpatientClientsTest {
                 .containsKey(FailureCause.REFUSED);
     }
 
-    private static Backoff every(long millis) {
+    private static Backoff fixedBackoff(long millis) {
         return new Backoff(Duration.ofMillis(millis), 1, Duration.ofHours(1), new None());
     }
 
     @Test
     void closedLoopUsersWaitForAResponseBeforeTheNextRequest() {
-        var users = disturbed(CRASH, clients("users", Optional.of(20)));
+        var users = runWithFault(CRASH, clients("users", Optional.of(20)));
         // Each of them fails once a second, or a little less often.
         assertThat(users.count(RequestFailed.class)).isBetween(40L, 60L);
-        assertThat(disturbed(CRASH, clients()).count(RequestFailed.class)).isGreaterThan(250);
+        assertThat(runWithFault(CRASH, clients()).count(RequestFailed.class)).isGreaterThan(250);
     }
 
     // What keeps them from asking.
@@ -242,13 +247,13 @@ class ImpatientClientsTest {
     /// Negative control: without it all ask, and all wait for nothing.
     @Test
     void aCircuitBreakerSparesClientsTheWaitForAPartitionThatIsGone() {
-        var run = disturbed(CUT, clients("breaker", breaker(1000, 3)));
+        var run = runWithFault(ISOLATION, clients("breaker", breaker(1000, 3)));
         var causes = count(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
         assertThat(causes).containsOnlyKeys(FailureCause.TIMED_OUT, FailureCause.CIRCUIT_OPEN);
         assertThat(states(run))
                 .startsWith(BreakerState.OPEN, BreakerState.HALF_OPEN, BreakerState.OPEN)
                 .endsWith(BreakerState.HALF_OPEN, BreakerState.CLOSED);
-        var free = disturbed(CUT, clients());
+        var free = runWithFault(ISOLATION, clients());
         assertThat(causes.get(FailureCause.TIMED_OUT))
                 .isLessThan(free.count(RequestFailed.class) / 2);
         assertThat(states(free)).isEmpty();
@@ -259,8 +264,8 @@ class ImpatientClientsTest {
         long all = run(clients()).count(RequestAnswered.class);
         for (var users : List.of(Optional.<Integer>empty(), Optional.of(20))) {
             var run =
-                    disturbed(
-                            CUT,
+                    runWithFault(
+                            ISOLATION,
                             clients(
                                     "breaker", breaker(1000, 3),
                                     "bulkhead", Optional.of(3),
@@ -284,7 +289,7 @@ class ImpatientClientsTest {
 
     @Test
     void aBulkheadLimitsOutstandingRequestsPerShard() {
-        var run = disturbed(CUT, clients("bulkhead", Optional.of(10)));
+        var run = runWithFault(ISOLATION, clients("bulkhead", Optional.of(10)));
         var causes = count(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
         assertThat(causes).containsOnlyKeys(FailureCause.TIMED_OUT, FailureCause.BULKHEAD_FULL);
         // Ten wait for a second each, for three seconds.
@@ -295,13 +300,14 @@ class ImpatientClientsTest {
     void regularArrivalsAreEvenlySpaced() {
         var run = run(clients(), "arrivals", Arrivals.REGULAR);
         assertThat(run.count(RequestAnswered.class)).isBetween(999L, 1000L);
-        assertThat(answers(run, RequestAnswered::latency)).containsOnlyKeys(Duration.ofMillis(11));
+        assertThat(responseCounts(run, RequestAnswered::latency))
+                .containsOnlyKeys(Duration.ofMillis(11));
     }
 
     // Servers.
 
     /// 1000 operations a second would be the most; 2000 are asked for, from 2 s to 3 s.
-    private static TestRun overloaded(Workers workers) {
+    private static TestRun runOverloaded(Workers workers) {
         return run(
                 clients(),
                 "workers",
@@ -317,36 +323,36 @@ class ImpatientClientsTest {
         return RecordCopier.in(new Workers(1, Optional.empty(), false, Optional.empty()), changes);
     }
 
-    private static long longest(TestRun run) {
-        return answers(run, a -> a.latency().toMillis()).lastKey();
+    private static long maxLatencyMillis(TestRun run) {
+        return responseCounts(run, a -> a.latency().toMillis()).lastKey();
     }
 
-    private static SortedMap<ShedCause, Long> shed(TestRun run) {
+    private static SortedMap<ShedCause, Long> shedCounts(TestRun run) {
         return count(run.trace().all(RequestShed.class).map(RequestShed::cause));
     }
 
     @Test
     void aServerWithoutLoadSheddingProcessesAbandonedRequests() {
-        var run = overloaded(oneWorker());
-        assertThat(shed(run)).isEmpty();
+        var run = runOverloaded(oneWorker());
+        assertThat(shedCounts(run)).isEmpty();
         assertThat(run.count(AnswerUnwanted.class)).isGreaterThan(2000);
     }
 
     @Test
     void aFullQueueRejectsRequests() {
-        var run = overloaded(oneWorker("queue", Optional.of(50)));
-        assertThat(shed(run)).containsOnlyKeys(ShedCause.QUEUE_FULL);
-        assertThat(longest(run)).isBetween(55L, 62L);
+        var run = runOverloaded(oneWorker("queue", Optional.of(50)));
+        assertThat(shedCounts(run)).containsOnlyKeys(ShedCause.QUEUE_FULL);
+        assertThat(maxLatencyMillis(run)).isBetween(55L, 62L);
         assertThat(run.count(AnswerUnwanted.class)).isZero();
     }
 
     @Test
     void expiredRequestsAreDropped() {
-        var run = overloaded(oneWorker("dropExpired", true));
-        assertThat(shed(run)).containsOnlyKeys(ShedCause.EXPIRED);
+        var run = runOverloaded(oneWorker("dropExpired", true));
+        assertThat(shedCounts(run)).containsOnlyKeys(ShedCause.EXPIRED);
         // Under overload the next one has always waited until just before its time is over, so the
         // answer comes too late. Once the overload is over, nothing is left of it.
-        var others = overloaded(oneWorker());
+        var others = runOverloaded(oneWorker());
         assertThat(run.count(AnswerUnwanted.class))
                 .isLessThan(others.count(AnswerUnwanted.class) / 2);
         assertThat(run.count(RequestAnswered.class))
@@ -355,9 +361,9 @@ class ImpatientClientsTest {
 
     @Test
     void loadIsShedWhenTheQueueingDelayExceedsTheLimit() {
-        var run = overloaded(oneWorker("shedAfter", Optional.of(Duration.ofMillis(100))));
-        assertThat(shed(run)).containsOnlyKeys(ShedCause.OVERLOAD);
-        assertThat(longest(run)).isBetween(100L, 350L);
+        var run = runOverloaded(oneWorker("shedAfter", Optional.of(Duration.ofMillis(100))));
+        assertThat(shedCounts(run)).containsOnlyKeys(ShedCause.OVERLOAD);
+        assertThat(maxLatencyMillis(run)).isBetween(100L, 350L);
     }
 
     @Test
@@ -377,22 +383,23 @@ class ImpatientClientsTest {
     void settingsThatWouldBeIgnoredAreRefused() {
         var workload = system(clients()).workload().orElseThrow();
         var retry = new Retry(Duration.ofMillis(50));
-        refused(() -> RecordCopier.in(workload, "onReject", retry));
+        assertRejected(() -> RecordCopier.in(workload, "onReject", retry));
         var workers = Optional.of(oneWorker("dropExpired", true));
-        refused(() -> RecordCopier.in(workload, "workers", workers, "clients", Optional.empty()));
-        refused(() ->
+        assertRejected(
+                () -> RecordCopier.in(workload, "workers", workers, "clients", Optional.empty()));
+        assertRejected(() ->
                 RecordCopier.in(workload, "workers", workers, "discipline", Discipline.CONCURRENT));
-        refused(() -> clients("hedge", Optional.of(Duration.ofSeconds(1))));
-        refused(() -> clients("timeout", Duration.ZERO));
-        refused(() -> clients("retries", -1));
-        refused(() -> clients("users", Optional.of(0)));
-        refused(() -> clients("bulkhead", Optional.of(0)));
-        refused(() -> oneWorker("count", 0));
-        refused(() -> oneWorker("queue", Optional.of(-1)));
-        refused(() -> new RetryBudget(new Probability(0.1), 0));
+        assertRejected(() -> clients("hedge", Optional.of(Duration.ofSeconds(1))));
+        assertRejected(() -> clients("timeout", Duration.ZERO));
+        assertRejected(() -> clients("retries", -1));
+        assertRejected(() -> clients("users", Optional.of(0)));
+        assertRejected(() -> clients("bulkhead", Optional.of(0)));
+        assertRejected(() -> oneWorker("count", 0));
+        assertRejected(() -> oneWorker("queue", Optional.of(-1)));
+        assertRejected(() -> new RetryBudget(new Probability(0.1), 0));
     }
 
-    private static void refused(ThrowingCallable made) {
+    private static void assertRejected(ThrowingCallable made) {
         assertThatIllegalArgumentException().isThrownBy(made);
     }
 

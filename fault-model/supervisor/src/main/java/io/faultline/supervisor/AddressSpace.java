@@ -16,23 +16,24 @@ final class AddressSpace {
     private final NavigableMap<Long, Region> regions = new TreeMap<>();
 
     /// The processes that use it; several after `vfork`.
-    private int users = 1;
+    private int referenceCount = 1;
 
     /// @param object the mapped object, compared by identity
-    /// @param onDisk present if stores can reach the simulated disk
+    /// @param diskMapping present if stores can reach the simulated disk
     record Region(
             long start,
             long end,
             Object object,
             long offset,
-            Optional<DiskMappings.Mapping> onDisk) {
+            Optional<DiskMappings.Mapping> diskMapping) {
         long length() {
             return end - start;
         }
 
-        Region within(long from, long to) {
+        Region clippedTo(long from, long to) {
             long first = Math.max(start, from);
-            return new Region(first, Math.min(end, to), object, offset + first - start, onDisk);
+            return new Region(
+                    first, Math.min(end, to), object, offset + first - start, diskMapping);
         }
     }
 
@@ -40,8 +41,8 @@ final class AddressSpace {
     record Word(Object object, long offset) {}
 
     /// The end of the last page of a range.
-    static long end(long start, long length) {
-        return start + Math.ceilDiv(length, Abi.PAGE) * Abi.PAGE;
+    static long pageAlignedEnd(long start, long length) {
+        return start + Math.ceilDiv(length, Abi.PAGE_SIZE) * Abi.PAGE_SIZE;
     }
 
     AddressSpace copy() {
@@ -51,27 +52,27 @@ final class AddressSpace {
     }
 
     AddressSpace share() {
-        users++;
+        referenceCount++;
         return this;
     }
 
     /// A process has ended, or has loaded another program.
     void release() {
-        if (--users == 0) {
+        if (--referenceCount == 0) {
             remove(0, Long.MAX_VALUE);
         }
     }
 
     /// Adds a region in place of whatever was there.
     void add(Region region) {
-        region.onDisk.ifPresent(DiskMappings.Mapping::retain);
+        region.diskMapping.ifPresent(DiskMappings.Mapping::retain);
         remove(region.start, region.end);
         regions.put(region.start, region);
     }
 
     private void put(Region region) {
         if (region.length() > 0) {
-            region.onDisk.ifPresent(DiskMappings.Mapping::retain);
+            region.diskMapping.ifPresent(DiskMappings.Mapping::retain);
             regions.put(region.start, region);
         }
     }
@@ -79,9 +80,9 @@ final class AddressSpace {
     void remove(long from, long to) {
         for (var region : overlapping(from, to)) {
             regions.remove(region.start);
-            put(region.within(0, from));
-            put(region.within(to, Long.MAX_VALUE));
-            region.onDisk.ifPresent(DiskMappings.Mapping::release);
+            put(region.clippedTo(0, from));
+            put(region.clippedTo(to, Long.MAX_VALUE));
+            region.diskMapping.ifPresent(DiskMappings.Mapping::release);
         }
     }
 
@@ -89,10 +90,11 @@ final class AddressSpace {
         return from >= to
                 ? List.of()
                 : List.copyOf(
-                        regions.subMap(at(from).map(Region::start).orElse(from), to).values());
+                        regions.subMap(regionAt(from).map(Region::start).orElse(from), to)
+                                .values());
     }
 
-    Optional<Region> at(long address) {
+    Optional<Region> regionAt(long address) {
         return Optional.ofNullable(regions.floorEntry(address))
                 .map(Map.Entry::getValue)
                 .filter(it -> address < it.end);
@@ -106,8 +108,8 @@ final class AddressSpace {
         return regions.values().stream().anyMatch(it -> it.object == object);
     }
 
-    Word word(long address) {
-        return at(address)
+    Word wordAt(long address) {
+        return regionAt(address)
                 .map(it -> new Word(it.object, it.offset + address - it.start))
                 .orElseGet(() -> new Word(this, address));
     }

@@ -23,7 +23,7 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
 
     long chmod(InterceptedCall call, PathArgument path, int flags, int mode) {
         paths.handle(call, path, flags)
-                .ifPresent(file -> kernel.files().attributes().setPermissions(file, mode));
+                .ifPresent(file -> kernel.files().attributeOperations().setPermissions(file, mode));
         return 0;
     }
 
@@ -32,7 +32,7 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
         paths.handle(call, path, flags)
                 .ifPresent(file ->
                         kernel.files()
-                                .attributes()
+                                .attributeOperations()
                                 .setOwner(file, call.intArg(index), call.intArg(index + 1)));
         return 0;
     }
@@ -44,7 +44,7 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
                 0,
                 call.arg(1),
                 Long.BYTES,
-                at -> OptionalLong.of(nanos(call.memory.readLong(at), 0)));
+                at -> OptionalLong.of(toNanos(call.memory.readLong(at), 0)));
     }
 
     long utimes(InterceptedCall call, PathArgument path, long times) {
@@ -56,7 +56,7 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
                 TIME_SIZE,
                 at ->
                         OptionalLong.of(
-                                nanos(
+                                toNanos(
                                         call.memory.readLong(at),
                                         call.memory.readLong(at + Long.BYTES) * MICROSECOND)));
     }
@@ -77,11 +77,11 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
                             : OptionalLong.of(
                                     fraction == UTIME_NOW
                                             ? kernel.clock().realtime()
-                                            : nanos(call.memory.readLong(at), fraction));
+                                            : toNanos(call.memory.readLong(at), fraction));
                 });
     }
 
-    private static long nanos(long seconds, long fraction) {
+    private static long toNanos(long seconds, long fraction) {
         ErrnoException.failIf(fraction < 0 || fraction >= GuestClock.SECOND, Errno.EINVAL);
         long most = Long.MAX_VALUE / GuestClock.SECOND - 1;
         return Math.clamp(seconds, -most, most) * GuestClock.SECOND + fraction;
@@ -102,19 +102,19 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
             paths.handle(call, path, flags)
                     .ifPresent(file ->
                             kernel.files()
-                                    .attributes()
+                                    .attributeOperations()
                                     .change(file, () -> file.node().setTimes(accessed, modified)));
         }
         return 0;
     }
 
-    private FileHandle extended(InterceptedCall call, PathArgument path, int flags) {
+    private FileHandle xattrHandle(InterceptedCall call, PathArgument path, int flags) {
         return paths.handle(call, path, flags)
                 .orElseThrow(() -> new ErrnoException(Errno.EOPNOTSUPP));
     }
 
     /// Only the `user` namespace exists, as on a file system without access control lists.
-    private static String name(InterceptedCall call) {
+    private static String xattrName(InterceptedCall call) {
         var name = call.pathArg(1);
         ErrnoException.failIf(name.isEmpty(), Errno.ERANGE);
         ErrnoException.failIf(!name.startsWith("user."), Errno.EOPNOTSUPP);
@@ -122,23 +122,23 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
     }
 
     long getxattr(InterceptedCall call, PathArgument path, int flags) {
-        var value = extended(call, path, flags).node().extendedAttributes().get(name(call));
+        var value = xattrHandle(call, path, flags).node().extendedAttributes().get(xattrName(call));
         ErrnoException.failIf(value == null, Errno.ENODATA);
-        return store(call, 2, value);
+        return writeResult(call, 2, value);
     }
 
     long listxattr(InterceptedCall call, PathArgument path, int flags) {
         var names =
                 paths.handle(call, path, flags).stream()
                         .flatMap(it -> it.node().extendedAttributes().keySet().stream());
-        return store(
+        return writeResult(
                 call,
                 1,
                 GuestText.encode(names.map(it -> it + '\0').collect(Collectors.joining())));
     }
 
     /// @param index of the argument with the buffer; its size follows it, and 0 asks for the size
-    private static long store(InterceptedCall call, int index, byte[] value) {
+    private static long writeResult(InterceptedCall call, int index, byte[] value) {
         if (call.arg(index + 1) != 0) {
             ErrnoException.failIf(value.length > call.arg(index + 1), Errno.ERANGE);
             call.memory.write(call.arg(index), value);
@@ -147,8 +147,8 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
     }
 
     long setxattr(InterceptedCall call, PathArgument path, int flags) {
-        var file = extended(call, path, flags);
-        var name = name(call);
+        var file = xattrHandle(call, path, flags);
+        var name = xattrName(call);
         var attributes = file.node().extendedAttributes();
         ErrnoException.failIf(call.arg(3) < 0 || call.arg(3) > XATTR_SIZE_MAX, Errno.E2BIG);
         ErrnoException.failIf(
@@ -156,16 +156,16 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
         ErrnoException.failIf(
                 call.hasFlag(4, XATTR_REPLACE) && !attributes.containsKey(name), Errno.ENODATA);
         var value = call.memory.read(call.arg(2), call.intArg(3));
-        kernel.files().attributes().change(file, () -> attributes.put(name, value));
+        kernel.files().attributeOperations().change(file, () -> attributes.put(name, value));
         return 0;
     }
 
     long removexattr(InterceptedCall call, PathArgument path, int flags) {
-        var file = extended(call, path, flags);
-        var name = name(call);
+        var file = xattrHandle(call, path, flags);
+        var name = xattrName(call);
         ErrnoException.failIf(!file.node().extendedAttributes().containsKey(name), Errno.ENODATA);
         kernel.files()
-                .attributes()
+                .attributeOperations()
                 .change(file, () -> file.node().extendedAttributes().remove(name));
         return 0;
     }

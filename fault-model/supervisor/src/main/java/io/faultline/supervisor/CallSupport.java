@@ -21,18 +21,18 @@ import java.util.stream.Stream;
 /// How far the supervisor simulates each system call. A call that is not listed here is supported.
 /// [CallTable] checks that exactly the calls that do not fail have a handler.
 final class CallSupport {
-    private static final Map<SystemCall, Support> LISTED = new EnumMap<>(SystemCall.class);
+    private static final Map<SystemCall, Support> SUPPORT_BY_CALL = new EnumMap<>(SystemCall.class);
 
     /// Any number that Linux 6.1 does not have. A program that tries one expects old kernels.
-    private static final Support NEWER =
+    private static final Support NEWER_CALL_SUPPORT =
             fallback(ENOSYS, "the calls of Linux 6.1 instead of a newer one");
 
     static {
-        list(partial("a hint without effect"), SystemCall.FADVISE64, SystemCall.READAHEAD);
-        list(
+        register(partial("a hint without effect"), SystemCall.FADVISE64, SystemCall.READAHEAD);
+        register(
                 partial("returns at once; as on Linux, it makes nothing durable"),
                 SystemCall.SYNC_FILE_RANGE);
-        list(
+        register(
                 partial("succeeds without effect"),
                 SystemCall.MLOCK,
                 SystemCall.MLOCK2,
@@ -40,23 +40,23 @@ final class CallSupport {
                 SystemCall.MLOCKALL,
                 SystemCall.MUNLOCKALL,
                 SystemCall.IOPRIO_SET);
-        list(partial("always 0"), SystemCall.IOPRIO_GET, SystemCall.TIMER_GETOVERRUN);
-        list(
+        register(partial("always 0"), SystemCall.IOPRIO_GET, SystemCall.TIMER_GETOVERRUN);
+        register(
                 partial("stored for the whole process, without effect on scheduling"),
                 SystemCall.SETPRIORITY,
                 SystemCall.SCHED_SETSCHEDULER);
-        list(
+        register(
                 partial("stored if the process has one thread, without effect on scheduling"),
                 SystemCall.SCHED_SETAFFINITY);
-        list(partial("every page is resident"), SystemCall.MINCORE);
-        list(partial("transfers one message"), SystemCall.RECVMMSG, SystemCall.SENDMMSG);
-        list(
+        register(partial("every page is resident"), SystemCall.MINCORE);
+        register(partial("transfers one message"), SystemCall.RECVMMSG, SystemCall.SENDMMSG);
+        register(
                 partial("copies at most 256 kB to a socket or pipe, and 64 MB to a file"),
                 SystemCall.SENDFILE,
                 SystemCall.SPLICE,
                 SystemCall.COPY_FILE_RANGE);
-        list(partial("a lock on a pipe, socket or device always succeeds"), SystemCall.FLOCK);
-        list(
+        register(partial("a lock on a pipe, socket or device always succeeds"), SystemCall.FLOCK);
+        register(
                 partial("only the `user` namespace; a power failure never undoes a change"),
                 SystemCall.SETXATTR,
                 SystemCall.LSETXATTR,
@@ -64,62 +64,62 @@ final class CallSupport {
                 SystemCall.REMOVEXATTR,
                 SystemCall.LREMOVEXATTR,
                 SystemCall.FREMOVEXATTR);
-        list(
+        register(
                 partial("processor time counts only system calls and busy waiting"),
                 SystemCall.CLOCK_GETTIME,
                 SystemCall.GETRUSAGE,
                 SystemCall.TIMES,
                 SystemCall.SETITIMER,
                 SystemCall.TIMER_CREATE);
-        list(partial("not on a clock of processor time"), SystemCall.CLOCK_NANOSLEEP);
-        list(
+        register(partial("not on a clock of processor time"), SystemCall.CLOCK_NANOSLEEP);
+        register(
                 partial("only reads; the clock counts as synchronised"),
                 SystemCall.ADJTIMEX,
                 SystemCall.CLOCK_ADJTIME);
-        list(partial("only reads"), SystemCall.PERSONALITY);
-        list(
+        register(partial("only reads"), SystemCall.PERSONALITY);
+        register(
                 partial("`SA_NOCLDWAIT` does not prevent zombies, but ignoring `SIGCHLD` does"),
                 SystemCall.RT_SIGACTION);
-        list(
+        register(
                 partial("a directory has one link, and reads do not change the access time"),
                 SystemCall.STAT,
                 SystemCall.LSTAT,
                 SystemCall.FSTAT,
                 SystemCall.NEWFSTATAT);
-        list(
+        register(
                 partial("fixed sizes; the free space is 0 while the disk is full"),
                 SystemCall.STATFS,
                 SystemCall.FSTATFS);
-        list(partial("fixed sizes"), SystemCall.SYSINFO);
-        list(partial("holes count as data"), SystemCall.LSEEK);
-        list(partial("without resource usage"), SystemCall.WAIT4, SystemCall.WAITID);
-        list(partial("does not check sessions"), SystemCall.SETPGID);
-        list(partial("fails; see `CHANGING_THE_ROOT`"), SystemCall.CHROOT);
-        list(partial("only `IPC_RMID` and `IPC_STAT`"), SystemCall.SHMCTL);
-        list(
+        register(partial("fixed sizes"), SystemCall.SYSINFO);
+        register(partial("holes count as data"), SystemCall.LSEEK);
+        register(partial("without resource usage"), SystemCall.WAIT4, SystemCall.WAITID);
+        register(partial("does not check sessions"), SystemCall.SETPGID);
+        register(partial("fails; see `CHANGING_THE_ROOT`"), SystemCall.CHROOT);
+        register(partial("only `IPC_RMID` and `IPC_STAT`"), SystemCall.SHMCTL);
+        register(
                 partial(
                         "a file that is deleted while open gets `IN_DELETE_SELF` at once; stores to"
                                 + " a mapping give no event, as on Linux"),
                 SystemCall.INOTIFY_ADD_WATCH);
-        list(partial("a datagram socket is not shut down"), SystemCall.SHUTDOWN);
-        list(fallback(ENOSYS, "`clone`"), SystemCall.CLONE3);
-        list(fallback(ENOSYS, "`getcpu`"), SystemCall.RSEQ);
-        list(fallback(ENOSYS, "`newfstatat`"), SystemCall.STATX);
-        list(fallback(ENOSYS, "`openat`"), SystemCall.OPENAT2);
-        list(fallback(ENOSYS, "`mprotect` or signals"), SystemCall.MEMBARRIER);
-        list(fallback(ENOSYS, "`epoll` and threads"), SystemCall.IO_URING_SETUP);
-        list(
+        register(partial("a datagram socket is not shut down"), SystemCall.SHUTDOWN);
+        register(fallback(ENOSYS, "`clone`"), SystemCall.CLONE3);
+        register(fallback(ENOSYS, "`getcpu`"), SystemCall.RSEQ);
+        register(fallback(ENOSYS, "`newfstatat`"), SystemCall.STATX);
+        register(fallback(ENOSYS, "`openat`"), SystemCall.OPENAT2);
+        register(fallback(ENOSYS, "`mprotect` or signals"), SystemCall.MEMBARRIER);
+        register(fallback(ENOSYS, "`epoll` and threads"), SystemCall.IO_URING_SETUP);
+        register(
                 fallback(ENOSYS, "one memory node"),
                 SystemCall.GET_MEMPOLICY,
                 SystemCall.SET_MEMPOLICY,
                 SystemCall.MBIND);
-        list(
+        register(
                 fallback(ENOSYS, "`mprotect`"),
                 SystemCall.PKEY_ALLOC,
                 SystemCall.PKEY_MPROTECT,
                 SystemCall.PKEY_FREE);
-        list(fallback(ENOSYS, "`futex`"), SystemCall.FUTEX_WAITV);
-        list(
+        register(fallback(ENOSYS, "`futex`"), SystemCall.FUTEX_WAITV);
+        register(
                 denied(EPERM, "needs a capability"),
                 SystemCall.MOUNT,
                 SystemCall.UMOUNT2,
@@ -155,8 +155,8 @@ final class CallSupport {
                 SystemCall.FSPICK,
                 SystemCall.MOUNT_SETATTR,
                 SystemCall.LOOKUP_DCOOKIE);
-        list(optional(EPERM), SystemCall.UNSHARE);
-        list(
+        register(optional(EPERM), SystemCall.UNSHARE);
+        register(
                 optional(ENOSYS),
                 SystemCall.IO_SETUP,
                 SystemCall.PERF_EVENT_OPEN,
@@ -181,7 +181,7 @@ final class CallSupport {
                 SystemCall.SYSFS,
                 SystemCall.TEE,
                 SystemCall.VMSPLICE);
-        list(
+        register(
                 refused(ENOSYS),
                 SystemCall.SEMGET,
                 SystemCall.SEMOP,
@@ -217,31 +217,31 @@ final class CallSupport {
                 SystemCall.FANOTIFY_MARK,
                 SystemCall.LANDLOCK_ADD_RULE,
                 SystemCall.LANDLOCK_RESTRICT_SELF);
-        list(
+        register(
                 partial(
                         "the resolved path must be shorter than `PATH_MAX`; `..` is resolved"
                                 + " without looking at the directory before it"),
                 SystemCall.OPEN,
                 SystemCall.OPENAT);
-        list(
+        register(
                 partial("the user owns `/`, and may create files anywhere in the host"),
                 SystemCall.MKDIR,
                 SystemCall.MKDIRAT);
-        list(
+        register(
                 partial("threads switch only at system calls, and in loops that wait"),
                 SystemCall.CLONE);
-        list(partial("not with a descriptor of `/proc/PID`"), SystemCall.PIDFD_SEND_SIGNAL);
-        list(NEWER, SystemCall.UNKNOWN);
+        register(partial("not with a descriptor of `/proc/PID`"), SystemCall.PIDFD_SEND_SIGNAL);
+        register(NEWER_CALL_SUPPORT, SystemCall.UNKNOWN);
     }
 
     private CallSupport() {}
 
-    private static void list(Support support, SystemCall... calls) {
-        Stream.of(calls).forEach(call -> LISTED.put(call, support));
+    private static void register(Support support, SystemCall... calls) {
+        Stream.of(calls).forEach(call -> SUPPORT_BY_CALL.put(call, support));
     }
 
     static Feature of(SystemCall call) {
-        return Feature.of(call.toString(), LISTED.getOrDefault(call, Support.SUPPORTED));
+        return Feature.of(call.toString(), SUPPORT_BY_CALL.getOrDefault(call, Support.SUPPORTED));
     }
 
     /// All calls in the order of their names, for the reference page.
@@ -252,7 +252,7 @@ final class CallSupport {
                                         it != SystemCall.CLOCK_SPIN && it != SystemCall.UNKNOWN)
                                 .map(CallSupport::of)
                                 .sorted(Comparator.comparing(Feature::name)),
-                        Stream.of(Feature.of("syscall:NUMBER", NEWER)))
+                        Stream.of(Feature.of("syscall:NUMBER", NEWER_CALL_SUPPORT)))
                 .toList();
     }
 }

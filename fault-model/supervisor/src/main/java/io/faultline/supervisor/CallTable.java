@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
 final class CallTable {
     /// The calls that are not intercepted. They affect only the caller's memory and signals. Those
     /// that change mappings are intercepted once a process has a shared one.
-    static final Set<SystemCall> HARMLESS =
+    static final Set<SystemCall> NOT_INTERCEPTED =
             Collections.unmodifiableSet(
                     EnumSet.of(
                             SystemCall.RT_SIGPROCMASK,
@@ -63,7 +63,7 @@ final class CallTable {
         addFiles(new OpenFileCalls(kernel));
         for (var call : SystemCall.values()) {
             Invariants.check(
-                    (handlers.containsKey(call) || HARMLESS.contains(call))
+                    (handlers.containsKey(call) || NOT_INTERCEPTED.contains(call))
                             != CallSupport.of(call).support().fails(),
                     "exactly the system calls that do not fail have a handler");
         }
@@ -84,339 +84,415 @@ final class CallTable {
         }
     }
 
-    private void on(ToLongFunction<InterceptedCall> handler, SystemCall... calls) {
+    private void register(ToLongFunction<InterceptedCall> handler, SystemCall... calls) {
         for (var call : calls) {
             handlers.put(call, handler);
         }
     }
 
     private void addTime(TimeCalls time) {
-        on(time::clockGettime, SystemCall.CLOCK_GETTIME);
-        on(time::clockGetres, SystemCall.CLOCK_GETRES);
-        on(time::gettimeofday, SystemCall.GETTIMEOFDAY);
-        on(time::time, SystemCall.TIME);
-        on(time::times, SystemCall.TIMES);
-        on(time::getrusage, SystemCall.GETRUSAGE);
-        on(time::nanosleep, SystemCall.NANOSLEEP);
-        on(time::clockNanosleep, SystemCall.CLOCK_NANOSLEEP);
-        on(time::schedYield, SystemCall.SCHED_YIELD);
-        on(time::clockSpin, SystemCall.CLOCK_SPIN);
-        on(call -> time.adjtimex(call, call.arg(0)), SystemCall.ADJTIMEX);
-        on(call -> time.adjtimex(call, call.arg(1)), SystemCall.CLOCK_ADJTIME);
+        register(time::clockGettime, SystemCall.CLOCK_GETTIME);
+        register(time::clockGetres, SystemCall.CLOCK_GETRES);
+        register(time::gettimeofday, SystemCall.GETTIMEOFDAY);
+        register(time::time, SystemCall.TIME);
+        register(time::times, SystemCall.TIMES);
+        register(time::getrusage, SystemCall.GETRUSAGE);
+        register(time::nanosleep, SystemCall.NANOSLEEP);
+        register(time::clockNanosleep, SystemCall.CLOCK_NANOSLEEP);
+        register(time::schedYield, SystemCall.SCHED_YIELD);
+        register(time::clockSpin, SystemCall.CLOCK_SPIN);
+        register(call -> time.adjtimex(call, call.arg(0)), SystemCall.ADJTIMEX);
+        register(call -> time.adjtimex(call, call.arg(1)), SystemCall.CLOCK_ADJTIME);
         var timers = new TimerCalls(kernel, time);
-        on(timers::alarm, SystemCall.ALARM);
-        on(timers::setitimer, SystemCall.SETITIMER);
-        on(call -> timers.getitimer(call, call.arg(1)), SystemCall.GETITIMER);
-        on(timers::timerfdCreate, SystemCall.TIMERFD_CREATE);
-        on(timers::timerfdSettime, SystemCall.TIMERFD_SETTIME);
-        on(timers::timerfdGettime, SystemCall.TIMERFD_GETTIME);
-        on(timers::create, SystemCall.TIMER_CREATE);
-        on(timers::set, SystemCall.TIMER_SETTIME);
-        on(timers::get, SystemCall.TIMER_GETTIME);
-        on(timers::overrun, SystemCall.TIMER_GETOVERRUN);
-        on(timers::delete, SystemCall.TIMER_DELETE);
+        register(timers::alarm, SystemCall.ALARM);
+        register(timers::setitimer, SystemCall.SETITIMER);
+        register(call -> timers.getitimer(call, call.arg(1)), SystemCall.GETITIMER);
+        register(timers::timerfdCreate, SystemCall.TIMERFD_CREATE);
+        register(timers::timerfdSettime, SystemCall.TIMERFD_SETTIME);
+        register(timers::timerfdGettime, SystemCall.TIMERFD_GETTIME);
+        register(timers::timerCreate, SystemCall.TIMER_CREATE);
+        register(timers::setTimer, SystemCall.TIMER_SETTIME);
+        register(timers::get, SystemCall.TIMER_GETTIME);
+        register(timers::timerGetoverrun, SystemCall.TIMER_GETOVERRUN);
+        register(timers::timerDelete, SystemCall.TIMER_DELETE);
     }
 
     private void addProcesses(ProcessCalls processes) {
-        on(call -> call.process.id, SystemCall.GETPID);
-        on(call -> call.thread.id, SystemCall.GETTID);
-        on(call -> call.process.group, SystemCall.GETPGRP);
-        on(call -> call.process.parentId(), SystemCall.GETPPID);
-        on(processes::getpgid, SystemCall.GETPGID);
-        on(processes::setpgid, SystemCall.SETPGID);
-        on(processes::getsid, SystemCall.GETSID);
-        on(processes::setsid, SystemCall.SETSID);
-        on(processes::setTidAddress, SystemCall.SET_TID_ADDRESS);
-        on(processes::prctl, SystemCall.PRCTL);
-        on(processes::cloneTask, SystemCall.CLONE);
-        on(processes::fork, SystemCall.FORK);
-        on(processes::vfork, SystemCall.VFORK);
-        on(processes::execve, SystemCall.EXECVE);
-        on(processes::execveat, SystemCall.EXECVEAT);
-        on(processes::pidfdOpen, SystemCall.PIDFD_OPEN);
-        on(processes::exit, SystemCall.EXIT);
-        on(processes::exitGroup, SystemCall.EXIT_GROUP);
-        on(processes::wait4, SystemCall.WAIT4);
-        on(processes::waitid, SystemCall.WAITID);
+        register(call -> call.process.id, SystemCall.GETPID);
+        register(call -> call.thread.id, SystemCall.GETTID);
+        register(call -> call.process.processGroup, SystemCall.GETPGRP);
+        register(call -> call.process.parentId(), SystemCall.GETPPID);
+        register(processes::getpgid, SystemCall.GETPGID);
+        register(processes::setpgid, SystemCall.SETPGID);
+        register(processes::getsid, SystemCall.GETSID);
+        register(processes::setsid, SystemCall.SETSID);
+        register(processes::setTidAddress, SystemCall.SET_TID_ADDRESS);
+        register(processes::prctl, SystemCall.PRCTL);
+        register(processes::cloneTask, SystemCall.CLONE);
+        register(processes::fork, SystemCall.FORK);
+        register(processes::vfork, SystemCall.VFORK);
+        register(processes::execve, SystemCall.EXECVE);
+        register(processes::execveat, SystemCall.EXECVEAT);
+        register(processes::pidfdOpen, SystemCall.PIDFD_OPEN);
+        register(processes::exit, SystemCall.EXIT);
+        register(processes::exitGroup, SystemCall.EXIT_GROUP);
+        register(processes::wait4, SystemCall.WAIT4);
+        register(processes::waitid, SystemCall.WAITID);
     }
 
     private void addSignals(GuestSignalCalls signals) {
-        on(signals::kill, SystemCall.KILL);
-        on(call -> signals.killThread(call, 0), SystemCall.TKILL);
-        on(call -> signals.killThread(call, 1), SystemCall.TGKILL);
-        on(signals::pause, SystemCall.PAUSE);
-        on(signals::sigsuspend, SystemCall.RT_SIGSUSPEND);
-        on(signals::sigtimedwait, SystemCall.RT_SIGTIMEDWAIT);
-        on(InterceptedCall::executeUnchanged, SystemCall.RT_SIGPENDING);
-        on(call -> signals.signalfd(call, 0), SystemCall.SIGNALFD);
-        on(call -> signals.signalfd(call, call.intArg(3)), SystemCall.SIGNALFD4);
-        on(signals::queue, SystemCall.RT_SIGQUEUEINFO);
-        on(signals::queueToThread, SystemCall.RT_TGSIGQUEUEINFO);
-        on(signals::pidfdSendSignal, SystemCall.PIDFD_SEND_SIGNAL);
+        register(signals::kill, SystemCall.KILL);
+        register(call -> signals.killThread(call, 0), SystemCall.TKILL);
+        register(call -> signals.killThread(call, 1), SystemCall.TGKILL);
+        register(signals::pause, SystemCall.PAUSE);
+        register(signals::sigsuspend, SystemCall.RT_SIGSUSPEND);
+        register(signals::sigtimedwait, SystemCall.RT_SIGTIMEDWAIT);
+        register(InterceptedCall::executeUnchanged, SystemCall.RT_SIGPENDING);
+        register(call -> signals.signalfd(call, 0), SystemCall.SIGNALFD);
+        register(call -> signals.signalfd(call, call.intArg(3)), SystemCall.SIGNALFD4);
+        register(signals::sigqueueinfo, SystemCall.RT_SIGQUEUEINFO);
+        register(signals::queueToThread, SystemCall.RT_TGSIGQUEUEINFO);
+        register(signals::pidfdSendSignal, SystemCall.PIDFD_SEND_SIGNAL);
     }
 
     private void addMemory(MemoryCalls memory) {
-        on(memory::mmap, SystemCall.MMAP);
-        on(memory::msync, SystemCall.MSYNC);
-        on(memory::munmap, SystemCall.MUNMAP);
-        on(memory::mprotect, SystemCall.MPROTECT);
-        on(memory::mremap, SystemCall.MREMAP);
-        on(memory::mincore, SystemCall.MINCORE);
-        on(
+        register(memory::mmap, SystemCall.MMAP);
+        register(memory::msync, SystemCall.MSYNC);
+        register(memory::munmap, SystemCall.MUNMAP);
+        register(memory::mprotect, SystemCall.MPROTECT);
+        register(memory::mremap, SystemCall.MREMAP);
+        register(memory::mincore, SystemCall.MINCORE);
+        register(
                 _ -> 0,
                 SystemCall.MLOCK,
                 SystemCall.MLOCK2,
                 SystemCall.MUNLOCK,
                 SystemCall.MLOCKALL,
                 SystemCall.MUNLOCKALL);
-        on(new FutexCalls(kernel)::futex, SystemCall.FUTEX);
-        on(memory::memfdCreate, SystemCall.MEMFD_CREATE);
+        register(new FutexCalls(kernel)::futex, SystemCall.FUTEX);
+        register(memory::memfdCreate, SystemCall.MEMFD_CREATE);
         var segments = new SharedMemoryCalls(kernel, memory);
-        on(segments::shmget, SystemCall.SHMGET);
-        on(segments::shmat, SystemCall.SHMAT);
-        on(segments::shmdt, SystemCall.SHMDT);
-        on(segments::shmctl, SystemCall.SHMCTL);
+        register(segments::shmget, SystemCall.SHMGET);
+        register(segments::shmat, SystemCall.SHMAT);
+        register(segments::shmdt, SystemCall.SHMDT);
+        register(segments::shmctl, SystemCall.SHMCTL);
     }
 
     private void addCredentials(CredentialCalls ids) {
-        on(
+        register(
                 call -> Integer.toUnsignedLong(call.process.credentials.user().real()),
                 SystemCall.GETUID);
-        on(
+        register(
                 call -> Integer.toUnsignedLong(call.process.credentials.user().effective()),
                 SystemCall.GETEUID);
-        on(
+        register(
                 call -> Integer.toUnsignedLong(call.process.credentials.group().real()),
                 SystemCall.GETGID);
-        on(
+        register(
                 call -> Integer.toUnsignedLong(call.process.credentials.group().effective()),
                 SystemCall.GETEGID);
-        on(call -> ids.getAll(call, call.process.credentials.user()), SystemCall.GETRESUID);
-        on(call -> ids.getAll(call, call.process.credentials.group()), SystemCall.GETRESGID);
-        on(call -> ids.changeUser(call, CredentialCalls::set), SystemCall.SETUID);
-        on(call -> ids.changeGroup(call, CredentialCalls::set), SystemCall.SETGID);
-        on(call -> ids.changeUser(call, CredentialCalls::setRealAndEffective), SystemCall.SETREUID);
-        on(
+        register(
+                call -> ids.getRealEffectiveSaved(call, call.process.credentials.user()),
+                SystemCall.GETRESUID);
+        register(
+                call -> ids.getRealEffectiveSaved(call, call.process.credentials.group()),
+                SystemCall.GETRESGID);
+        register(call -> ids.changeUser(call, CredentialCalls::setId), SystemCall.SETUID);
+        register(call -> ids.changeGroup(call, CredentialCalls::setId), SystemCall.SETGID);
+        register(
+                call -> ids.changeUser(call, CredentialCalls::setRealAndEffective),
+                SystemCall.SETREUID);
+        register(
                 call -> ids.changeGroup(call, CredentialCalls::setRealAndEffective),
                 SystemCall.SETREGID);
-        on(call -> ids.changeUser(call, CredentialCalls::setAll), SystemCall.SETRESUID);
-        on(call -> ids.changeGroup(call, CredentialCalls::setAll), SystemCall.SETRESGID);
-        on(
+        register(
+                call -> ids.changeUser(call, CredentialCalls::setRealEffectiveSaved),
+                SystemCall.SETRESUID);
+        register(
+                call -> ids.changeGroup(call, CredentialCalls::setRealEffectiveSaved),
+                SystemCall.SETRESGID);
+        register(
                 call ->
                         ids.setFileSystemId(
                                 call, call.process.credentials.user(), Capabilities.SETUID),
                 SystemCall.SETFSUID);
-        on(
+        register(
                 call ->
                         ids.setFileSystemId(
                                 call, call.process.credentials.group(), Capabilities.SETGID),
                 SystemCall.SETFSGID);
-        on(ids::getgroups, SystemCall.GETGROUPS);
-        on(ids::setgroups, SystemCall.SETGROUPS);
-        on(ids::capset, SystemCall.CAPSET);
-        on(ids::capget, SystemCall.CAPGET);
-        on(ids::chroot, SystemCall.CHROOT);
+        register(ids::getgroups, SystemCall.GETGROUPS);
+        register(ids::setgroups, SystemCall.SETGROUPS);
+        register(ids::capset, SystemCall.CAPSET);
+        register(ids::capget, SystemCall.CAPGET);
+        register(ids::chroot, SystemCall.CHROOT);
     }
 
     private void addMachine(MachineCalls machine) {
-        on(call -> call.intArg(0) == -1 ? 0 : -Errno.EINVAL, SystemCall.PERSONALITY);
-        on(machine::getrandom, SystemCall.GETRANDOM);
-        on(machine::uname, SystemCall.UNAME);
-        on(machine::sysinfo, SystemCall.SYSINFO);
+        register(call -> call.intArg(0) == -1 ? 0 : -Errno.EINVAL, SystemCall.PERSONALITY);
+        register(machine::getrandom, SystemCall.GETRANDOM);
+        register(machine::uname, SystemCall.UNAME);
+        register(machine::sysinfo, SystemCall.SYSINFO);
         var paths = new PathCalls(kernel);
-        on(
-                call -> machine.statfs(call, paths.isInMemory(call, plain(call, 0), 0)),
+        register(
+                call -> machine.statfs(call, paths.isInMemory(call, cwdRelativePath(call, 0), 0)),
                 SystemCall.STATFS);
-        on(
-                call -> machine.statfs(call, paths.isInMemory(call, descriptor(call), EMPTY_PATH)),
+        register(
+                call ->
+                        machine.statfs(
+                                call, paths.isInMemory(call, descriptorPath(call), EMPTY_PATH)),
                 SystemCall.FSTATFS);
-        on(machine::getcpu, SystemCall.GETCPU);
+        register(machine::getcpu, SystemCall.GETCPU);
     }
 
     private void addScheduling(SchedulingCalls scheduling) {
-        on(call -> scheduling.limit(call, 0, call.intArg(0), 0, call.arg(1)), SystemCall.GETRLIMIT);
-        on(call -> scheduling.limit(call, 0, call.intArg(0), call.arg(1), 0), SystemCall.SETRLIMIT);
-        on(
+        register(
+                call -> scheduling.prlimit(call, 0, call.intArg(0), 0, call.arg(1)),
+                SystemCall.GETRLIMIT);
+        register(
+                call -> scheduling.prlimit(call, 0, call.intArg(0), call.arg(1), 0),
+                SystemCall.SETRLIMIT);
+        register(
                 call ->
-                        scheduling.limit(
+                        scheduling.prlimit(
                                 call, call.intArg(0), call.intArg(1), call.arg(2), call.arg(3)),
                 SystemCall.PRLIMIT64);
-        on(scheduling::getpriority, SystemCall.GETPRIORITY);
-        on(scheduling::setpriority, SystemCall.SETPRIORITY);
-        on(scheduling::getScheduler, SystemCall.SCHED_GETSCHEDULER);
-        on(scheduling::setScheduler, SystemCall.SCHED_SETSCHEDULER);
-        on(scheduling::getParam, SystemCall.SCHED_GETPARAM);
-        on(scheduling::setParam, SystemCall.SCHED_SETPARAM);
-        on(scheduling::priorityMin, SystemCall.SCHED_GET_PRIORITY_MIN);
-        on(scheduling::priorityMax, SystemCall.SCHED_GET_PRIORITY_MAX);
-        on(scheduling::roundRobinInterval, SystemCall.SCHED_RR_GET_INTERVAL);
-        on(scheduling::getAffinity, SystemCall.SCHED_GETAFFINITY);
-        on(scheduling::setAffinity, SystemCall.SCHED_SETAFFINITY);
-        on(_ -> 0, SystemCall.IOPRIO_GET, SystemCall.IOPRIO_SET);
+        register(scheduling::getpriority, SystemCall.GETPRIORITY);
+        register(scheduling::setpriority, SystemCall.SETPRIORITY);
+        register(scheduling::getScheduler, SystemCall.SCHED_GETSCHEDULER);
+        register(scheduling::setScheduler, SystemCall.SCHED_SETSCHEDULER);
+        register(scheduling::getParam, SystemCall.SCHED_GETPARAM);
+        register(scheduling::setParam, SystemCall.SCHED_SETPARAM);
+        register(scheduling::priorityMin, SystemCall.SCHED_GET_PRIORITY_MIN);
+        register(scheduling::priorityMax, SystemCall.SCHED_GET_PRIORITY_MAX);
+        register(scheduling::roundRobinInterval, SystemCall.SCHED_RR_GET_INTERVAL);
+        register(scheduling::getAffinity, SystemCall.SCHED_GETAFFINITY);
+        register(scheduling::setAffinity, SystemCall.SCHED_SETAFFINITY);
+        register(_ -> 0, SystemCall.IOPRIO_GET, SystemCall.IOPRIO_SET);
     }
 
     private void addDescriptors(LockCalls locks) {
         var descriptors = new DescriptorCalls(kernel, locks);
-        on(descriptors::close, SystemCall.CLOSE);
-        on(descriptors::closeRange, SystemCall.CLOSE_RANGE);
-        on(descriptors::dup, SystemCall.DUP);
-        on(descriptors::dup2, SystemCall.DUP2);
-        on(descriptors::dup3, SystemCall.DUP3);
-        on(descriptors::fcntl, SystemCall.FCNTL);
-        on(locks::flock, SystemCall.FLOCK);
-        on(new IoctlCalls(kernel)::ioctl, SystemCall.IOCTL);
-        on(call -> descriptors.pipe(call, 0), SystemCall.PIPE);
-        on(call -> descriptors.pipe(call, call.intArg(1)), SystemCall.PIPE2);
-        on(call -> descriptors.eventfd(call, 0), SystemCall.EVENTFD);
-        on(call -> descriptors.eventfd(call, call.intArg(1)), SystemCall.EVENTFD2);
-        on(call -> descriptors.inotifyInit(call, 0), SystemCall.INOTIFY_INIT);
-        on(call -> descriptors.inotifyInit(call, call.intArg(0)), SystemCall.INOTIFY_INIT1);
+        register(descriptors::close, SystemCall.CLOSE);
+        register(descriptors::closeRange, SystemCall.CLOSE_RANGE);
+        register(descriptors::dup, SystemCall.DUP);
+        register(descriptors::dup2, SystemCall.DUP2);
+        register(descriptors::dup3, SystemCall.DUP3);
+        register(descriptors::fcntl, SystemCall.FCNTL);
+        register(locks::flock, SystemCall.FLOCK);
+        register(new IoctlCalls(kernel)::ioctl, SystemCall.IOCTL);
+        register(call -> descriptors.pipe(call, 0), SystemCall.PIPE);
+        register(call -> descriptors.pipe(call, call.intArg(1)), SystemCall.PIPE2);
+        register(call -> descriptors.eventfd(call, 0), SystemCall.EVENTFD);
+        register(call -> descriptors.eventfd(call, call.intArg(1)), SystemCall.EVENTFD2);
+        register(call -> descriptors.inotifyInit(call, 0), SystemCall.INOTIFY_INIT);
+        register(call -> descriptors.inotifyInit(call, call.intArg(0)), SystemCall.INOTIFY_INIT1);
     }
 
     private void addTransfers(TransferCalls transfers) {
-        on(call -> transfers.read(call, GuestBuffers.single(call), 0), SystemCall.READ);
-        on(call -> transfers.read(call, GuestBuffers.vector(call), 0), SystemCall.READV);
-        on(call -> transfers.readAt(call, GuestBuffers.single(call)), SystemCall.PREAD64);
-        on(call -> transfers.readAt(call, GuestBuffers.vector(call)), SystemCall.PREADV);
-        on(call -> transfers.write(call, GuestBuffers.single(call), 0), SystemCall.WRITE);
-        on(call -> transfers.write(call, GuestBuffers.vector(call), 0), SystemCall.WRITEV);
-        on(call -> transfers.writeAt(call, GuestBuffers.single(call), 0), SystemCall.PWRITE64);
-        on(call -> transfers.writeAt(call, GuestBuffers.vector(call), 0), SystemCall.PWRITEV);
-        on(call -> call.description(0).seek(call.arg(1), call.intArg(2)), SystemCall.LSEEK);
-        on(transfers::preadv2, SystemCall.PREADV2);
-        on(transfers::pwritev2, SystemCall.PWRITEV2);
+        register(call -> transfers.read(call, GuestBuffers.single(call), 0), SystemCall.READ);
+        register(call -> transfers.read(call, GuestBuffers.vector(call), 0), SystemCall.READV);
+        register(call -> transfers.readAt(call, GuestBuffers.single(call)), SystemCall.PREAD64);
+        register(call -> transfers.readAt(call, GuestBuffers.vector(call)), SystemCall.PREADV);
+        register(call -> transfers.write(call, GuestBuffers.single(call), 0), SystemCall.WRITE);
+        register(call -> transfers.write(call, GuestBuffers.vector(call), 0), SystemCall.WRITEV);
+        register(
+                call -> transfers.writeAt(call, GuestBuffers.single(call), 0), SystemCall.PWRITE64);
+        register(call -> transfers.writeAt(call, GuestBuffers.vector(call), 0), SystemCall.PWRITEV);
+        register(call -> call.description(0).seek(call.arg(1), call.intArg(2)), SystemCall.LSEEK);
+        register(transfers::preadv2, SystemCall.PREADV2);
+        register(transfers::pwritev2, SystemCall.PWRITEV2);
         var copies = new CopyCalls(kernel, transfers);
-        on(copies::sendfile, SystemCall.SENDFILE);
-        on(copies::splice, SystemCall.SPLICE);
-        on(copies::copyFileRange, SystemCall.COPY_FILE_RANGE);
+        register(copies::sendfile, SystemCall.SENDFILE);
+        register(copies::splice, SystemCall.SPLICE);
+        register(copies::copyFileRange, SystemCall.COPY_FILE_RANGE);
         var messages = new MessageCalls(kernel, transfers);
-        on(messages::recvfrom, SystemCall.RECVFROM);
-        on(messages::recvmsg, SystemCall.RECVMSG);
-        on(messages::recvmmsg, SystemCall.RECVMMSG);
-        on(messages::sendto, SystemCall.SENDTO);
-        on(messages::sendmsg, SystemCall.SENDMSG);
-        on(messages::sendmmsg, SystemCall.SENDMMSG);
+        register(messages::recvfrom, SystemCall.RECVFROM);
+        register(messages::recvmsg, SystemCall.RECVMSG);
+        register(messages::recvmmsg, SystemCall.RECVMMSG);
+        register(messages::sendto, SystemCall.SENDTO);
+        register(messages::sendmsg, SystemCall.SENDMSG);
+        register(messages::sendmmsg, SystemCall.SENDMMSG);
     }
 
     private void addPolling(MultiplexingCalls polls) {
-        on(polls::poll, SystemCall.POLL);
-        on(polls::ppoll, SystemCall.PPOLL);
-        on(polls::select, SystemCall.SELECT);
-        on(polls::pselect, SystemCall.PSELECT6);
-        on(
+        register(polls::poll, SystemCall.POLL);
+        register(polls::ppoll, SystemCall.PPOLL);
+        register(polls::select, SystemCall.SELECT);
+        register(polls::pselect, SystemCall.PSELECT6);
+        register(
                 call -> call.intArg(0) <= 0 ? -Errno.EINVAL : polls.epollCreate(call, 0),
                 SystemCall.EPOLL_CREATE);
-        on(call -> polls.epollCreate(call, call.arg(0)), SystemCall.EPOLL_CREATE1);
-        on(polls::epollCtl, SystemCall.EPOLL_CTL);
-        on(call -> polls.epollWait(call, 0), SystemCall.EPOLL_WAIT);
-        on(call -> polls.epollWait(call, call.arg(4)), SystemCall.EPOLL_PWAIT);
-        on(
-                call -> polls.epollWait(call, call.arg(4), call.timespec(call.arg(3))),
+        register(call -> polls.epollCreate(call, call.arg(0)), SystemCall.EPOLL_CREATE1);
+        register(polls::epollCtl, SystemCall.EPOLL_CTL);
+        register(call -> polls.epollWait(call, 0), SystemCall.EPOLL_WAIT);
+        register(call -> polls.epollWait(call, call.arg(4)), SystemCall.EPOLL_PWAIT);
+        register(
+                call -> polls.epollWait(call, call.arg(4), call.readTimespec(call.arg(3))),
                 SystemCall.EPOLL_PWAIT2);
     }
 
     private void addNetwork(NetworkCalls network) {
-        on(network::socket, SystemCall.SOCKET);
-        on(network::socketpair, SystemCall.SOCKETPAIR);
-        on(network::bind, SystemCall.BIND);
-        on(network::listen, SystemCall.LISTEN);
-        on(call -> network.accept(call, 0), SystemCall.ACCEPT);
-        on(call -> network.accept(call, call.intArg(3)), SystemCall.ACCEPT4);
-        on(network::connect, SystemCall.CONNECT);
-        on(network::shutdown, SystemCall.SHUTDOWN);
-        on(network::getsockname, SystemCall.GETSOCKNAME);
-        on(network::getpeername, SystemCall.GETPEERNAME);
+        register(network::socket, SystemCall.SOCKET);
+        register(network::socketpair, SystemCall.SOCKETPAIR);
+        register(network::bind, SystemCall.BIND);
+        register(network::listen, SystemCall.LISTEN);
+        register(call -> network.accept(call, 0), SystemCall.ACCEPT);
+        register(call -> network.accept(call, call.intArg(3)), SystemCall.ACCEPT4);
+        register(network::connect, SystemCall.CONNECT);
+        register(network::shutdown, SystemCall.SHUTDOWN);
+        register(network::getsockname, SystemCall.GETSOCKNAME);
+        register(network::getpeername, SystemCall.GETPEERNAME);
         var options = new SocketOptionCalls(kernel);
-        on(options::get, SystemCall.GETSOCKOPT);
-        on(options::set, SystemCall.SETSOCKOPT);
+        register(options::get, SystemCall.GETSOCKOPT);
+        register(options::setsockopt, SystemCall.SETSOCKOPT);
     }
 
     private void addPaths(PathCalls paths) {
-        on(
-                call -> paths.open(call, plain(call, 0), call.intArg(1), call.intArg(2)),
+        register(
+                call -> paths.open(call, cwdRelativePath(call, 0), call.intArg(1), call.intArg(2)),
                 SystemCall.OPEN);
-        on(
-                call -> paths.open(call, at(call, 0), call.intArg(2), call.intArg(3)),
+        register(
+                call ->
+                        paths.open(
+                                call, dirfdRelativePath(call, 0), call.intArg(2), call.intArg(3)),
                 SystemCall.OPENAT);
-        on(
-                call -> paths.open(call, plain(call, 0), PathCalls.CREAT_FLAGS, call.intArg(1)),
+        register(
+                call ->
+                        paths.open(
+                                call,
+                                cwdRelativePath(call, 0),
+                                PathCalls.CREAT_FLAGS,
+                                call.intArg(1)),
                 SystemCall.CREAT);
-        on(call -> paths.stat(call, plain(call, 0), call.arg(1), 0), SystemCall.STAT);
-        on(call -> paths.stat(call, plain(call, 0), call.arg(1), NO_FOLLOW), SystemCall.LSTAT);
-        on(
-                call -> paths.stat(call, at(call, 0), call.arg(2), call.intArg(3)),
+        register(
+                call -> paths.stat(call, cwdRelativePath(call, 0), call.arg(1), 0),
+                SystemCall.STAT);
+        register(
+                call -> paths.stat(call, cwdRelativePath(call, 0), call.arg(1), NO_FOLLOW),
+                SystemCall.LSTAT);
+        register(
+                call -> paths.stat(call, dirfdRelativePath(call, 0), call.arg(2), call.intArg(3)),
                 SystemCall.NEWFSTATAT);
-        on(call -> paths.access(call, plain(call, 0), call.intArg(1), 0), SystemCall.ACCESS);
-        on(call -> paths.access(call, at(call, 0), call.intArg(2), 0), SystemCall.FACCESSAT);
-        on(
-                call -> paths.access(call, at(call, 0), call.intArg(2), call.intArg(3)),
+        register(
+                call -> paths.access(call, cwdRelativePath(call, 0), call.intArg(1), 0),
+                SystemCall.ACCESS);
+        register(
+                call -> paths.access(call, dirfdRelativePath(call, 0), call.intArg(2), 0),
+                SystemCall.FACCESSAT);
+        register(
+                call ->
+                        paths.access(
+                                call, dirfdRelativePath(call, 0), call.intArg(2), call.intArg(3)),
                 SystemCall.FACCESSAT2);
-        on(
-                call -> paths.readlink(call, plain(call, 0), call.arg(1), call.intArg(2)),
+        register(
+                call -> paths.readlink(call, cwdRelativePath(call, 0), call.arg(1), call.intArg(2)),
                 SystemCall.READLINK);
-        on(
-                call -> paths.readlink(call, at(call, 0), call.arg(2), call.intArg(3)),
+        register(
+                call ->
+                        paths.readlink(
+                                call, dirfdRelativePath(call, 0), call.arg(2), call.intArg(3)),
                 SystemCall.READLINKAT);
-        on(call -> paths.chdir(call, plain(call, 0)), SystemCall.CHDIR);
-        on(call -> paths.chdir(call, itself(call)), SystemCall.FCHDIR);
-        on(paths::getcwd, SystemCall.GETCWD);
-        on(paths::umask, SystemCall.UMASK);
-        on(paths::addWatch, SystemCall.INOTIFY_ADD_WATCH);
-        on(paths::removeWatch, SystemCall.INOTIFY_RM_WATCH);
+        register(call -> paths.chdir(call, cwdRelativePath(call, 0)), SystemCall.CHDIR);
+        register(call -> paths.chdir(call, dirfdItself(call)), SystemCall.FCHDIR);
+        register(paths::getcwd, SystemCall.GETCWD);
+        register(paths::umask, SystemCall.UMASK);
+        register(paths::addWatch, SystemCall.INOTIFY_ADD_WATCH);
+        register(paths::removeWatch, SystemCall.INOTIFY_RM_WATCH);
     }
 
     private void addEntries(DirectoryEntryCalls entries) {
-        on(call -> entries.mknod(call, plain(call, 0), call.intArg(1)), SystemCall.MKNOD);
-        on(call -> entries.mknod(call, at(call, 0), call.intArg(2)), SystemCall.MKNODAT);
-        on(call -> entries.mkdir(call, plain(call, 0), call.intArg(1)), SystemCall.MKDIR);
-        on(call -> entries.mkdir(call, at(call, 0), call.intArg(2)), SystemCall.MKDIRAT);
-        on(call -> entries.remove(call, plain(call, 0), false), SystemCall.UNLINK);
-        on(call -> entries.remove(call, plain(call, 0), true), SystemCall.RMDIR);
-        on(call -> entries.remove(call, at(call, 0), call.intArg(2) != 0), SystemCall.UNLINKAT);
-        on(call -> entries.rename(call, plain(call, 0), plain(call, 1), 0), SystemCall.RENAME);
-        on(call -> entries.rename(call, at(call, 0), at(call, 2), 0), SystemCall.RENAMEAT);
-        on(
-                call -> entries.rename(call, at(call, 0), at(call, 2), call.intArg(4)),
+        register(
+                call -> entries.mknod(call, cwdRelativePath(call, 0), call.intArg(1)),
+                SystemCall.MKNOD);
+        register(
+                call -> entries.mknod(call, dirfdRelativePath(call, 0), call.intArg(2)),
+                SystemCall.MKNODAT);
+        register(
+                call -> entries.mkdir(call, cwdRelativePath(call, 0), call.intArg(1)),
+                SystemCall.MKDIR);
+        register(
+                call -> entries.mkdir(call, dirfdRelativePath(call, 0), call.intArg(2)),
+                SystemCall.MKDIRAT);
+        register(call -> entries.remove(call, cwdRelativePath(call, 0), false), SystemCall.UNLINK);
+        register(call -> entries.remove(call, cwdRelativePath(call, 0), true), SystemCall.RMDIR);
+        register(
+                call -> entries.remove(call, dirfdRelativePath(call, 0), call.intArg(2) != 0),
+                SystemCall.UNLINKAT);
+        register(
+                call -> entries.rename(call, cwdRelativePath(call, 0), cwdRelativePath(call, 1), 0),
+                SystemCall.RENAME);
+        register(
+                call ->
+                        entries.rename(
+                                call, dirfdRelativePath(call, 0), dirfdRelativePath(call, 2), 0),
+                SystemCall.RENAMEAT);
+        register(
+                call ->
+                        entries.rename(
+                                call,
+                                dirfdRelativePath(call, 0),
+                                dirfdRelativePath(call, 2),
+                                call.intArg(4)),
                 SystemCall.RENAMEAT2);
-        on(call -> entries.link(call, plain(call, 0), plain(call, 1), 0), SystemCall.LINK);
-        on(call -> entries.link(call, at(call, 0), at(call, 2), call.intArg(4)), SystemCall.LINKAT);
-        on(call -> entries.symlink(call, plain(call, 1)), SystemCall.SYMLINK);
-        on(call -> entries.symlink(call, at(call, 1)), SystemCall.SYMLINKAT);
-        on(call -> entries.truncate(call, plain(call, 0)), SystemCall.TRUNCATE);
+        register(
+                call -> entries.link(call, cwdRelativePath(call, 0), cwdRelativePath(call, 1), 0),
+                SystemCall.LINK);
+        register(
+                call ->
+                        entries.link(
+                                call,
+                                dirfdRelativePath(call, 0),
+                                dirfdRelativePath(call, 2),
+                                call.intArg(4)),
+                SystemCall.LINKAT);
+        register(call -> entries.symlink(call, cwdRelativePath(call, 1)), SystemCall.SYMLINK);
+        register(call -> entries.symlink(call, dirfdRelativePath(call, 1)), SystemCall.SYMLINKAT);
+        register(call -> entries.truncate(call, cwdRelativePath(call, 0)), SystemCall.TRUNCATE);
     }
 
     private void addAttributes(AttributeCalls attributes) {
-        on(call -> attributes.chmod(call, plain(call, 0), 0, call.intArg(1)), SystemCall.CHMOD);
-        on(
-                call -> attributes.chmod(call, descriptor(call), EMPTY_PATH, call.intArg(1)),
+        register(
+                call -> attributes.chmod(call, cwdRelativePath(call, 0), 0, call.intArg(1)),
+                SystemCall.CHMOD);
+        register(
+                call -> attributes.chmod(call, descriptorPath(call), EMPTY_PATH, call.intArg(1)),
                 SystemCall.FCHMOD);
-        on(call -> attributes.chmod(call, at(call, 0), 0, call.intArg(2)), SystemCall.FCHMODAT);
-        onFile(
+        register(
+                call -> attributes.chmod(call, dirfdRelativePath(call, 0), 0, call.intArg(2)),
+                SystemCall.FCHMODAT);
+        registerFileVariants(
                 (call, path, flags) -> attributes.chown(call, path, flags, 1),
                 SystemCall.CHOWN,
                 SystemCall.LCHOWN,
                 SystemCall.FCHOWN);
-        on(call -> attributes.chown(call, at(call, 0), call.intArg(4), 2), SystemCall.FCHOWNAT);
-        on(call -> attributes.utime(call, plain(call, 0)), SystemCall.UTIME);
-        on(call -> attributes.utimes(call, plain(call, 0), call.arg(1)), SystemCall.UTIMES);
-        on(call -> attributes.utimes(call, at(call, 0), call.arg(2)), SystemCall.FUTIMESAT);
-        on(attributes::utimensat, SystemCall.UTIMENSAT);
-        onFile(
+        register(
+                call -> attributes.chown(call, dirfdRelativePath(call, 0), call.intArg(4), 2),
+                SystemCall.FCHOWNAT);
+        register(call -> attributes.utime(call, cwdRelativePath(call, 0)), SystemCall.UTIME);
+        register(
+                call -> attributes.utimes(call, cwdRelativePath(call, 0), call.arg(1)),
+                SystemCall.UTIMES);
+        register(
+                call -> attributes.utimes(call, dirfdRelativePath(call, 0), call.arg(2)),
+                SystemCall.FUTIMESAT);
+        register(attributes::utimensat, SystemCall.UTIMENSAT);
+        registerFileVariants(
                 attributes::getxattr,
                 SystemCall.GETXATTR,
                 SystemCall.LGETXATTR,
                 SystemCall.FGETXATTR);
-        onFile(
+        registerFileVariants(
                 attributes::setxattr,
                 SystemCall.SETXATTR,
                 SystemCall.LSETXATTR,
                 SystemCall.FSETXATTR);
-        onFile(
+        registerFileVariants(
                 attributes::listxattr,
                 SystemCall.LISTXATTR,
                 SystemCall.LLISTXATTR,
                 SystemCall.FLISTXATTR);
-        onFile(
+        registerFileVariants(
                 attributes::removexattr,
                 SystemCall.REMOVEXATTR,
                 SystemCall.LREMOVEXATTR,
@@ -431,38 +507,42 @@ final class CallTable {
 
     /// Adds the three forms of a call: by path, by path without following a link, and by
     /// descriptor.
-    private void onFile(
+    private void registerFileVariants(
             FileHandler handler, SystemCall byPath, SystemCall ofLink, SystemCall byDescriptor) {
-        on(call -> handler.handle(call, plain(call, 0), 0), byPath);
-        on(call -> handler.handle(call, plain(call, 0), NO_FOLLOW), ofLink);
-        on(call -> handler.handle(call, descriptor(call), EMPTY_PATH), byDescriptor);
+        register(call -> handler.handle(call, cwdRelativePath(call, 0), 0), byPath);
+        register(call -> handler.handle(call, cwdRelativePath(call, 0), NO_FOLLOW), ofLink);
+        register(call -> handler.handle(call, descriptorPath(call), EMPTY_PATH), byDescriptor);
     }
 
-    private static PathArgument descriptor(InterceptedCall call) {
+    private static PathArgument descriptorPath(InterceptedCall call) {
         call.description(0);
         return new PathArgument(call.intArg(0), "");
     }
 
-    private static PathArgument plain(InterceptedCall call, int index) {
+    private static PathArgument cwdRelativePath(InterceptedCall call, int index) {
         return new PathArgument(RealSystem.AT_FDCWD, call.pathArg(index));
     }
 
-    private static PathArgument at(InterceptedCall call, int index) {
+    private static PathArgument dirfdRelativePath(InterceptedCall call, int index) {
         return new PathArgument(call.intArg(index), call.pathArg(index + 1));
     }
 
-    private static PathArgument itself(InterceptedCall call) {
+    private static PathArgument dirfdItself(InterceptedCall call) {
         return new PathArgument(call.intArg(0), ".");
     }
 
     private void addFiles(OpenFileCalls files) {
-        on(files::fstat, SystemCall.FSTAT);
-        on(files::advise, SystemCall.FADVISE64, SystemCall.READAHEAD, SystemCall.SYNC_FILE_RANGE);
-        on(files::getdents, SystemCall.GETDENTS64);
-        on(files::ftruncate, SystemCall.FTRUNCATE);
-        on(files::fallocate, SystemCall.FALLOCATE);
-        on(call -> files.sync(call, Disk.SyncMode.FULL), SystemCall.FSYNC);
-        on(call -> files.sync(call, Disk.SyncMode.DATA), SystemCall.FDATASYNC);
-        on(files::syncAll, SystemCall.SYNC, SystemCall.SYNCFS);
+        register(files::fstat, SystemCall.FSTAT);
+        register(
+                files::advise,
+                SystemCall.FADVISE64,
+                SystemCall.READAHEAD,
+                SystemCall.SYNC_FILE_RANGE);
+        register(files::getdents, SystemCall.GETDENTS64);
+        register(files::ftruncate, SystemCall.FTRUNCATE);
+        register(files::fallocate, SystemCall.FALLOCATE);
+        register(call -> files.sync(call, Disk.SyncMode.FULL), SystemCall.FSYNC);
+        register(call -> files.sync(call, Disk.SyncMode.DATA), SystemCall.FDATASYNC);
+        register(files::syncAll, SystemCall.SYNC, SystemCall.SYNCFS);
     }
 }

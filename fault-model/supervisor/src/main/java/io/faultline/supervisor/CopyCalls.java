@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
 /// `splice` and `copy_file_range`.
 record CopyCalls(Kernel kernel, TransferCalls transfers) {
     /// How much one call copies into a file.
-    private static final int LONGEST_FILE_COPY = 1 << 26;
+    private static final int MAX_FILE_COPY_BYTES = 1 << 26;
 
     /// One side of a copy.
     ///
@@ -42,7 +42,7 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
     }
 
     long splice(InterceptedCall call) {
-        int flags = kernel.require(Flag.Group.SPLICE, call.intArg(5));
+        int flags = kernel.requireSupportedFlags(Flag.Group.SPLICE, call.intArg(5));
         ErrnoException.failIf(
                 !(call.description(0) instanceof Pipe.End)
                         && !(call.description(2) instanceof Pipe.End),
@@ -87,8 +87,8 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
                         Math.min(
                                 length,
                                 sink.description instanceof OpenFile
-                                        ? LONGEST_FILE_COPY
-                                        : TransferCalls.STREAM_CHUNK);
+                                        ? MAX_FILE_COPY_BYTES
+                                        : TransferCalls.STREAM_CHUNK_BYTES);
         byte[] data;
         try {
             data =
@@ -97,7 +97,7 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
                             : source.description.peek(limit);
         } catch (ErrnoException e) {
             return transfers.failOrBlock(
-                    call, source.description, OpenFileDescription.IN, flags, e.errno());
+                    call, source.description, OpenFileDescription.POLLIN, flags, e.errno());
         }
         if (data.length == 0) {
             return 0;
@@ -114,15 +114,20 @@ record CopyCalls(Kernel kernel, TransferCalls transfers) {
                 };
         if (sink.description instanceof OpenFile file) {
             return transfers.writeFile(
-                    call, file, data, sink.offset == 0 ? TransferCalls.CURRENT : to, 0, copied);
+                    call,
+                    file,
+                    data,
+                    sink.offset == 0 ? TransferCalls.CURRENT_OFFSET : to,
+                    0,
+                    copied);
         }
         try {
-            int count = sink.description.write(TransferCalls.traced(call, data));
+            int count = sink.description.write(TransferCalls.traceChecksum(call, data));
             copied.accept(count);
             return count;
         } catch (ErrnoException e) {
             return transfers.failOrBlock(
-                    call, sink.description, OpenFileDescription.OUT, flags, e.errno());
+                    call, sink.description, OpenFileDescription.POLLOUT, flags, e.errno());
         }
     }
 }

@@ -19,7 +19,7 @@ record CredentialCalls(Kernel kernel) {
     private static final int CAPABILITY_VERSION_3 = 0x2008_0522;
 
     /// `struct __user_cap_data_struct` has the effective, permitted and inheritable sets.
-    private static final int SETS = 3;
+    private static final int CAPABILITY_SET_COUNT = 3;
 
     private static final int LAST_CAPABILITY = 40;
     private static final int NGROUPS_MAX = 65_536;
@@ -30,7 +30,7 @@ record CredentialCalls(Kernel kernel) {
         Ids apply(Ids ids, InterceptedCall call, boolean isPrivileged);
     }
 
-    static Ids set(Ids ids, InterceptedCall call, boolean isPrivileged) {
+    static Ids setId(Ids ids, InterceptedCall call, boolean isPrivileged) {
         return ids.set(call.intArg(0), isPrivileged);
     }
 
@@ -38,8 +38,9 @@ record CredentialCalls(Kernel kernel) {
         return ids.setRealAndEffective(call.intArg(0), call.intArg(1), isPrivileged);
     }
 
-    static Ids setAll(Ids ids, InterceptedCall call, boolean isPrivileged) {
-        return ids.setAll(call.intArg(0), call.intArg(1), call.intArg(2), isPrivileged);
+    static Ids setRealEffectiveSaved(Ids ids, InterceptedCall call, boolean isPrivileged) {
+        return ids.setRealEffectiveSaved(
+                call.intArg(0), call.intArg(1), call.intArg(2), isPrivileged);
     }
 
     long changeUser(InterceptedCall call, Change change) {
@@ -63,7 +64,7 @@ record CredentialCalls(Kernel kernel) {
     /// As `setfsuid(2)`, which reports no failure.
     long setFileSystemId(InterceptedCall call, Ids ids, int capability) {
         int wanted = call.intArg(0);
-        if (wanted != Credentials.UNCHANGED
+        if (wanted != Credentials.UNCHANGED_ID
                 && wanted != ids.effective()
                 && call.process.credentials.capabilities().has(capability)) {
             kernel.refuse(Facility.FILE_SYSTEM_IDS);
@@ -71,7 +72,7 @@ record CredentialCalls(Kernel kernel) {
         return Integer.toUnsignedLong(ids.effective());
     }
 
-    long getAll(InterceptedCall call, Ids ids) {
+    long getRealEffectiveSaved(InterceptedCall call, Ids ids) {
         call.memory.writeInt(call.arg(0), ids.real());
         call.memory.writeInt(call.arg(1), ids.effective());
         call.memory.writeInt(call.arg(2), ids.saved());
@@ -90,7 +91,7 @@ record CredentialCalls(Kernel kernel) {
     }
 
     long setgroups(InterceptedCall call) {
-        require(call, Capabilities.SETGID);
+        requireCapability(call, Capabilities.SETGID);
         ErrnoException.failIf(call.intArg(0) < 0 || call.intArg(0) > NGROUPS_MAX, Errno.EINVAL);
         call.process.credentials =
                 call.process.credentials.withGroups(
@@ -103,13 +104,13 @@ record CredentialCalls(Kernel kernel) {
         return 0;
     }
 
-    private static void require(InterceptedCall call, int capability) {
+    private static void requireCapability(InterceptedCall call, int capability) {
         ErrnoException.failIf(
                 !call.process.credentials.capabilities().has(capability), Errno.EPERM);
     }
 
     long chroot(InterceptedCall call) {
-        require(call, Capabilities.SYS_CHROOT);
+        requireCapability(call, Capabilities.SYS_CHROOT);
         throw kernel.refuse(Facility.CHANGING_THE_ROOT);
     }
 
@@ -118,7 +119,7 @@ record CredentialCalls(Kernel kernel) {
             call.memory.writeInt(call.arg(0), CAPABILITY_VERSION_3);
         }
         var own = call.process.credentials.capabilities();
-        var data = Abi.struct(words(call) * SETS * Integer.BYTES);
+        var data = Abi.struct(wordsPerSet(call) * CAPABILITY_SET_COUNT * Integer.BYTES);
         for (int shift = 0; data.hasRemaining(); shift += Integer.SIZE) {
             data.putInt((int) (own.effective() >> shift))
                     .putInt((int) (own.permitted() >> shift))
@@ -129,28 +130,34 @@ record CredentialCalls(Kernel kernel) {
     }
 
     long capset(InterceptedCall call) {
-        var data = call.memory.struct(call.arg(1), words(call) * SETS * Integer.BYTES);
-        var sets = new long[SETS];
+        var data =
+                call.memory.readStruct(
+                        call.arg(1), wordsPerSet(call) * CAPABILITY_SET_COUNT * Integer.BYTES);
+        var sets = new long[CAPABILITY_SET_COUNT];
         for (int i = 0; data.hasRemaining(); i++) {
-            sets[i % SETS] |= Integer.toUnsignedLong(data.getInt()) << i / SETS * Integer.SIZE;
+            sets[i % CAPABILITY_SET_COUNT] |=
+                    Integer.toUnsignedLong(data.getInt())
+                            << i / CAPABILITY_SET_COUNT * Integer.SIZE;
         }
         long known = (2L << LAST_CAPABILITY) - 1;
-        return change(call, it -> it.withSets(sets[1] & known, sets[0] & known, sets[2] & known));
+        return changeCapabilities(
+                call, it -> it.withSets(sets[1] & known, sets[0] & known, sets[2] & known));
     }
 
     /// How many 32-bit words each set has.
-    private static int words(InterceptedCall call) {
+    private static int wordsPerSet(InterceptedCall call) {
         return call.memory.readInt(call.arg(0)) == CAPABILITY_VERSION_1 ? 1 : 2;
     }
 
-    private static long change(InterceptedCall call, UnaryOperator<Capabilities> change) {
+    private static long changeCapabilities(
+            InterceptedCall call, UnaryOperator<Capabilities> change) {
         call.process.credentials =
-                call.process.credentials.with(
+                call.process.credentials.withCapabilities(
                         change.apply(call.process.credentials.capabilities()));
         return 0;
     }
 
-    private static int capability(InterceptedCall call) {
+    private static int capabilityArgument(InterceptedCall call) {
         ErrnoException.failIf(call.arg(1) < 0 || call.arg(1) > LAST_CAPABILITY, Errno.EINVAL);
         return call.intArg(1);
     }
@@ -159,16 +166,18 @@ record CredentialCalls(Kernel kernel) {
     long prctl(InterceptedCall call, PrctlOption option) {
         var own = call.process.credentials.capabilities();
         if (option == PrctlOption.PR_CAPBSET_DROP || option == PrctlOption.PR_SET_SECUREBITS) {
-            require(call, Capabilities.SETPCAP);
+            requireCapability(call, Capabilities.SETPCAP);
         }
         return switch (option) {
-            case PR_CAPBSET_READ -> own.bounding() >> capability(call) & 1;
-            case PR_CAPBSET_DROP -> change(call, it -> it.withoutBounding(capability(call)));
+            case PR_CAPBSET_READ -> own.bounding() >> capabilityArgument(call) & 1;
+            case PR_CAPBSET_DROP ->
+                    changeCapabilities(call, it -> it.withoutBounding(capabilityArgument(call)));
             case PR_GET_SECUREBITS -> own.secureBits();
-            case PR_SET_SECUREBITS -> change(call, it -> it.withSecureBits(call.intArg(1)));
+            case PR_SET_SECUREBITS ->
+                    changeCapabilities(call, it -> it.withSecureBits(call.intArg(1)));
             case PR_GET_KEEPCAPS -> (own.secureBits() & Capabilities.KEEP_CAPS) == 0 ? 0 : 1;
             case PR_SET_KEEPCAPS ->
-                    change(
+                    changeCapabilities(
                             call,
                             it ->
                                     it.withSecureBits(

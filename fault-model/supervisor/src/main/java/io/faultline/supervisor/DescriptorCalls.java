@@ -38,8 +38,8 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
         if (!description.isOpen()
                 && description instanceof InetSocket socket
                 && socket.isStream()) {
-            return call.timeout(socket.tcp().linger())
-                    .await(() -> socket.tcp().linger() == 0, InterceptedCall.OnSignal.WAIT);
+            return call.withTimeout(socket.tcp().lingerNanos())
+                    .await(() -> socket.tcp().lingerNanos() == 0, InterceptedCall.OnSignal.WAIT);
         }
         return 0;
     }
@@ -48,7 +48,7 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
         long first = Integer.toUnsignedLong(call.intArg(0));
         long last = Integer.toUnsignedLong(call.intArg(1));
         ErrnoException.failIf(first > last, Errno.EINVAL);
-        for (int number : call.process.descriptors.numbers()) {
+        for (int number : call.process.descriptors.openNumbers()) {
             if (number >= first && number <= last) {
                 if (call.hasFlag(2, CLOSE_RANGE_CLOEXEC)) {
                     call.process.descriptors.setCloseOnExec(number, true);
@@ -135,7 +135,7 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
         return addPair(
                 call,
                 call.arg(0),
-                Pipe.create(creationFlags(flags), kernel.scheduler()::recheck),
+                Pipe.create(creationFlags(flags), kernel.scheduler()::recheckBlockedCalls),
                 flags);
     }
 
@@ -157,7 +157,7 @@ record DescriptorCalls(Kernel kernel, LockCalls locks) {
                         Integer.toUnsignedLong(call.intArg(0)),
                         (flags & EFD_SEMAPHORE) != 0,
                         creationFlags(flags & ~EFD_SEMAPHORE),
-                        kernel.scheduler()::recheck);
+                        kernel.scheduler()::recheckBlockedCalls);
         return call.process.descriptors.add(counter, flags);
     }
 

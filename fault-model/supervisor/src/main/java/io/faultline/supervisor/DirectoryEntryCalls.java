@@ -19,9 +19,9 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
     private static final int TYPE_SHIFT = 12;
 
     /// Makes a change, unless the disk model stalls the call before a crash.
-    private long change(InterceptedCall call, PathArgument path, Consumer<Location> change) {
+    private long applyChange(InterceptedCall call, PathArgument path, Consumer<Location> change) {
         var location = paths.resolve(call, path, false);
-        if (OpenFileCalls.stalls(kernel, call, location)) {
+        if (OpenFileCalls.stallIfCrashPoint(kernel, call, location)) {
             return InterceptedCall.BLOCKED;
         }
         change.accept(location);
@@ -29,18 +29,20 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
     }
 
     long mkdir(InterceptedCall call, PathArgument path, int mode) {
-        return change(
+        return applyChange(
                 call,
                 path,
                 it ->
                         kernel.files()
-                                .entries()
+                                .entryOperations()
                                 .makeDirectory(
-                                        it, mode & PathCalls.PERMISSIONS & ~call.process.umask));
+                                        it,
+                                        mode & PathCalls.PERMISSION_MASK & ~call.process.umask));
     }
 
     long remove(InterceptedCall call, PathArgument path, boolean isDirectory) {
-        return change(call, path, it -> kernel.files().entries().remove(it, isDirectory));
+        return applyChange(
+                call, path, it -> kernel.files().entryOperations().remove(it, isDirectory));
     }
 
     /// An ordinary user cannot create a device.
@@ -54,7 +56,7 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                                 call.process.credentials.capabilities().has(Capabilities.MKNOD)
                                         ? kernel.refuse(Facility.DEVICE_NODES)
                                         : new ErrnoException(Errno.EPERM));
-        return change(
+        return applyChange(
                 call,
                 path,
                 it ->
@@ -62,27 +64,29 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                                 .makeNode(
                                         it,
                                         type,
-                                        mode & PathCalls.PERMISSIONS & ~call.process.umask));
+                                        mode & PathCalls.PERMISSION_MASK & ~call.process.umask));
     }
 
     long rename(InterceptedCall call, PathArgument from, PathArgument to, int flags) {
         var target = paths.resolve(call, to, false);
-        boolean exchanges = Flag.RENAME_EXCHANGE.isIn(kernel.require(Flag.Group.RENAME, flags));
+        boolean exchanges =
+                Flag.RENAME_EXCHANGE.isIn(kernel.requireSupportedFlags(Flag.Group.RENAME, flags));
         ErrnoException.failIf(exchanges && Flag.RENAME_NOREPLACE.isIn(flags), Errno.EINVAL);
         ErrnoException.failIf(
                 Flag.RENAME_NOREPLACE.isIn(flags) && kernel.files().exists(target), Errno.EEXIST);
-        return change(
+        return applyChange(
                 call,
                 from,
                 it -> {
-                    kernel.files().entries().rename(it, target, exchanges);
-                    kernel.processes().renamed(it.name(), target.name(), exchanges);
+                    kernel.files().entryOperations().rename(it, target, exchanges);
+                    kernel.processes().onRename(it.name(), target.name(), exchanges);
                 });
     }
 
     /// Following a link in `/proc/self/fd` gives a name to a file from `O_TMPFILE`.
     long link(InterceptedCall call, PathArgument from, PathArgument to, int flags) {
-        boolean follows = Flag.AT_SYMLINK_FOLLOW.isIn(kernel.require(Flag.Group.AT, flags));
+        boolean follows =
+                Flag.AT_SYMLINK_FOLLOW.isIn(kernel.requireSupportedFlags(Flag.Group.AT, flags));
         var open =
                 from.path().isEmpty() && Flag.AT_EMPTY_PATH.isIn(flags)
                         ? call.description(0)
@@ -90,28 +94,32 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                                 .descriptor(call.process, from.path())
                                 .filter(_ -> follows)
                                 .orElse(null);
-        return change(
+        return applyChange(
                 call,
                 to,
                 it -> {
                     if (open instanceof OpenFile file) {
-                        kernel.files().entries().link(file, it);
+                        kernel.files().entryOperations().link(file, it);
                     } else {
-                        kernel.files().entries().link(paths.resolve(call, from, follows), it);
+                        kernel.files()
+                                .entryOperations()
+                                .link(paths.resolve(call, from, follows), it);
                     }
                 });
     }
 
     long symlink(InterceptedCall call, PathArgument path) {
-        return change(
-                call, path, it -> kernel.files().entries().makeSymbolicLink(call.pathArg(0), it));
+        return applyChange(
+                call,
+                path,
+                it -> kernel.files().entryOperations().makeSymbolicLink(call.pathArg(0), it));
     }
 
     long truncate(InterceptedCall call, PathArgument path) {
         var file = kernel.files().open(paths.resolve(call, path, true), OpenFlags.WRITE_ONLY, 0);
         file.retain();
         try {
-            OpenFileCalls.requireSize(kernel, call, call.arg(1));
+            OpenFileCalls.requireWithinSizeLimit(kernel, call, call.arg(1));
             file.truncate(call.arg(1));
         } finally {
             file.release();

@@ -20,14 +20,14 @@ final class DiskMappings {
     /// maps any part of it.
     final class Mapping {
         private final OpenFile file;
-        private final long from;
+        private final long fileOffset;
         private final long length;
         private long key = UNREGISTERED;
         private int references;
 
-        private Mapping(OpenFile file, long from, long length) {
+        private Mapping(OpenFile file, long fileOffset, long length) {
             this.file = file;
-            this.from = from;
+            this.fileOffset = fileOffset;
             this.length = length;
         }
 
@@ -40,7 +40,7 @@ final class DiskMappings {
             if (key == UNREGISTERED) {
                 key = nextKey;
                 nextKey += length;
-                file.map(from, length, key);
+                file.registerMapping(fileOffset, length, key);
             }
         }
 

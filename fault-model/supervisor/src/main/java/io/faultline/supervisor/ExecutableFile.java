@@ -19,15 +19,17 @@ import java.util.function.Function;
 /// The binary that `execve(2)` loads for a path. The supervisor resolves the interpreter of a
 /// script or binary, because the real kernel would look for it outside the host.
 ///
-/// @param leading for a script, the words that replace the first argument; else empty
+/// @param interpreterArguments for a script, the words that replace the first argument; else empty
 /// @param relink present if the dynamic linker is a file of the host
 record ExecutableFile(
-        Location location, List<String> leading, Optional<GuestLauncher.Relink> relink) {
+        Location location,
+        List<String> interpreterArguments,
+        Optional<GuestLauncher.Relink> relink) {
 
     /// `BINPRM_BUF_SIZE`, and how many scripts may interpret each other.
-    private static final int FIRST_LINE = 256;
+    private static final int MAX_SHEBANG_BYTES = 256;
 
-    private static final int MOST_SCRIPTS = 4;
+    private static final int MAX_SCRIPT_DEPTH = 4;
 
     /// The first of some paths that can be executed.
     ///
@@ -47,14 +49,15 @@ record ExecutableFile(
     /// @throws ErrnoException as `execve` fails
     static ExecutableFile find(Kernel kernel, GuestProcess process, String path) {
         var leading = new ArrayList<>(List.of(path));
-        for (int scripts = 0; scripts <= MOST_SCRIPTS; scripts++) {
+        for (int scripts = 0; scripts <= MAX_SCRIPT_DEPTH; scripts++) {
             var location =
                     kernel.mounts()
                             .resolve(
-                                    process.directory,
+                                    process.workingDirectory,
                                     kernel.systemFiles().followLink(process, leading.getFirst()),
                                     true);
-            var start = read(kernel, location, it -> GuestText.decode(it.readAt(0, FIRST_LINE)));
+            var start =
+                    read(kernel, location, it -> GuestText.decode(it.readAt(0, MAX_SHEBANG_BYTES)));
             if (!start.startsWith("#!")) {
                 ErrnoException.failIf(!start.startsWith("\177ELF"), Errno.ENOEXEC);
                 return new ExecutableFile(
@@ -71,7 +74,7 @@ record ExecutableFile(
                                     .replaceAll("^[ \t]+|[ \t]+$", "")
                                     .split("[ \t]+", 2)));
             // Installers write the real path of the interpreter into their scripts.
-            leading.set(0, kernel.mounts().name(leading.getFirst()));
+            leading.set(0, kernel.mounts().guestName(leading.getFirst()));
         }
         throw new ErrnoException(Errno.ELOOP);
     }
@@ -81,20 +84,22 @@ record ExecutableFile(
         return read(kernel, binary, it -> new ElfFile(it::readAt).interpreter())
                 .flatMap(interpreter -> {
                     var linker =
-                            kernel.mounts().resolve(process.directory, interpreter.path(), true);
+                            kernel.mounts()
+                                    .resolve(process.workingDirectory, interpreter.path(), true);
                     boolean isReal =
                             interpreter.path().startsWith("/")
-                                    && linker.name().equals(linker.real());
+                                    && linker.name().equals(linker.realPath());
                     return Optional.of(
                                     read(
                                             kernel,
                                             linker,
                                             _ ->
                                                     new GuestLauncher.Relink(
-                                                            kernel.files().content(linker),
+                                                            kernel.files().contentPath(linker),
                                                             interpreter::replace,
                                                             kernel.files()
-                                                                    .relinked(binary, linker))))
+                                                                    .relinkedCopyPath(
+                                                                            binary, linker))))
                             .filter(_ -> !isReal);
                 });
     }
@@ -103,7 +108,7 @@ record ExecutableFile(
     private static <T> T read(Kernel kernel, Location location, Function<OpenFile, T> reader) {
         var stat = kernel.files().stat(location);
         ErrnoException.failIf(
-                !FileType.REGULAR.isOf(stat)
+                !FileType.REGULAR.matches(stat)
                         || !kernel.mounts().caller().mayAccess(stat, Credentials.EXECUTE),
                 Errno.EACCES);
         var file = kernel.files().open(location, OpenFlags.READ_ONLY, 0);
@@ -119,8 +124,8 @@ record ExecutableFile(
         var user = process.credentials.user();
         var group = process.credentials.group();
         return new GuestLauncher.Binary(
-                kernel.files().content(location),
-                !location.name().equals(location.real()),
+                kernel.files().contentPath(location),
+                !location.name().equals(location.realPath()),
                 relink,
                 List.of(user.real(), user.effective(), group.real(), group.effective()));
     }

@@ -7,26 +7,27 @@ import io.faultline.supervisor.GuestClock.Deadline;
 
 /// The simulated kernel's handler for `futex(2)`, and the release of robust futexes.
 record FutexCalls(Kernel kernel) {
-    private static final int OPERATION = ~0x180;
+    private static final int FUTEX_CMD_MASK = ~0x180;
     private static final int FUTEX_CLOCK_REALTIME = 0x100;
 
     // The parts of the word of a robust or priority-inheriting futex.
-    private static final int WAITERS = 0x8000_0000;
-    private static final int OWNER_DIED = 0x4000_0000;
-    private static final int OWNER = 0x3FFF_FFFF;
+    private static final int FUTEX_WAITERS = 0x8000_0000;
+    private static final int FUTEX_OWNER_DIED = 0x4000_0000;
+    private static final int FUTEX_TID_MASK = 0x3FFF_FFFF;
 
     /// `ROBUST_LIST_LIMIT`.
-    private static final int LONGEST_LIST = 2048;
+    private static final int ROBUST_LIST_LIMIT = 2048;
 
     long futex(InterceptedCall call) {
         ErrnoException.failIf(call.arg(0) % Integer.BYTES != 0, Errno.EINVAL);
-        var word = call.process.memory.word(call.arg(0));
+        var word = call.process.memory.wordAt(call.arg(0));
         var futexes = kernel.futexes();
-        var operation = kernel.lookUp(FutexOperation.TABLE, call.intArg(1) & OPERATION);
+        var operation = kernel.lookUp(FutexOperation.TABLE, call.intArg(1) & FUTEX_CMD_MASK);
         return switch (operation) {
             case FUTEX_WAIT -> await(call, word, true);
             case FUTEX_WAIT_BITSET -> await(call, word, false);
-            case FUTEX_WAKE -> futexes.wake(word, Math.max(1, call.intArg(2)), Futexes.ANY);
+            case FUTEX_WAKE ->
+                    futexes.wake(word, Math.max(1, call.intArg(2)), Futexes.BITSET_MATCH_ANY);
             case FUTEX_WAKE_BITSET ->
                     futexes.wake(word, Math.max(1, call.intArg(2)), call.intArg(5));
             case FUTEX_REQUEUE, FUTEX_CMP_REQUEUE -> {
@@ -34,7 +35,8 @@ record FutexCalls(Kernel kernel) {
                         operation == FutexOperation.FUTEX_CMP_REQUEUE
                                 && call.memory.readInt(call.arg(0)) != call.intArg(5),
                         Errno.EAGAIN);
-                yield futexes.wake(word, (long) call.intArg(2) + call.intArg(3), Futexes.ANY);
+                yield futexes.wake(
+                        word, (long) call.intArg(2) + call.intArg(3), Futexes.BITSET_MATCH_ANY);
             }
             case FUTEX_LOCK_PI -> lock(call, true);
             case FUTEX_LOCK_PI2 -> lock(call, call.hasFlag(1, FUTEX_CLOCK_REALTIME));
@@ -47,14 +49,15 @@ record FutexCalls(Kernel kernel) {
     private long await(InterceptedCall call, AddressSpace.Word word, boolean isRelative) {
         if (!call.isRetry()) {
             ErrnoException.failIf(call.memory.readInt(call.arg(0)) != call.intArg(2), Errno.EAGAIN);
-            long time = call.timespec(call.arg(3));
+            long time = call.readTimespec(call.arg(3));
             if (isRelative || time == InterceptedCall.FOREVER) {
-                call.timeout(time);
+                call.withTimeout(time);
             } else {
-                call.until(new Deadline(call.hasFlag(1, FUTEX_CLOCK_REALTIME), time));
+                call.withDeadline(new Deadline(call.hasFlag(1, FUTEX_CLOCK_REALTIME), time));
             }
-            kernel.futexes().enqueue(call, word, isRelative ? Futexes.ANY : call.intArg(5));
-            call.whenInterrupted = () -> kernel.futexes().cancel(call);
+            kernel.futexes()
+                    .enqueue(call, word, isRelative ? Futexes.BITSET_MATCH_ANY : call.intArg(5));
+            call.onInterrupt = () -> kernel.futexes().cancel(call);
         }
         long result =
                 call.await(
@@ -72,9 +75,9 @@ record FutexCalls(Kernel kernel) {
     /// Sets `FUTEX_WAITERS` in any case, so that the owner unlocks with a system call.
     private static boolean tryLock(InterceptedCall call) {
         int value = call.memory.readInt(call.arg(0));
-        ErrnoException.failIf((value & OWNER) == call.thread.id, Errno.EDEADLK);
-        boolean isFree = (value & OWNER) == 0;
-        call.memory.writeInt(call.arg(0), value | WAITERS | (isFree ? call.thread.id : 0));
+        ErrnoException.failIf((value & FUTEX_TID_MASK) == call.thread.id, Errno.EDEADLK);
+        boolean isFree = (value & FUTEX_TID_MASK) == 0;
+        call.memory.writeInt(call.arg(0), value | FUTEX_WAITERS | (isFree ? call.thread.id : 0));
         return isFree;
     }
 
@@ -82,23 +85,23 @@ record FutexCalls(Kernel kernel) {
         if (tryLock(call)) {
             return 0;
         }
-        long time = call.timespec(call.arg(3));
-        long unlocks = kernel.futexes().unlocks();
-        return call.until(
+        long time = call.readTimespec(call.arg(3));
+        long unlocks = kernel.futexes().unlockCount();
+        return call.withDeadline(
                         time == InterceptedCall.FOREVER
                                 ? Deadline.NEVER
                                 : new Deadline(isRealtime, time))
                 .await(
-                        () -> kernel.futexes().unlocks() != unlocks,
+                        () -> kernel.futexes().unlockCount() != unlocks,
                         InterceptedCall.OnSignal.RESTART,
                         -Errno.ETIMEDOUT);
     }
 
     private long unlock(InterceptedCall call) {
         ErrnoException.failIf(
-                (call.memory.readInt(call.arg(0)) & OWNER) != call.thread.id, Errno.EPERM);
+                (call.memory.readInt(call.arg(0)) & FUTEX_TID_MASK) != call.thread.id, Errno.EPERM);
         call.memory.writeInt(call.arg(0), 0);
-        kernel.futexes().unlocked();
+        kernel.futexes().recordUnlock();
         return 0;
     }
 
@@ -114,14 +117,14 @@ record FutexCalls(Kernel kernel) {
                 long offset = memory.readLong(head + Long.BYTES);
                 long pending = memory.readLong(head + 2 * Long.BYTES) & ~1;
                 long entry = memory.readLong(head) & ~1;
-                for (int i = 0; entry != head && i < LONGEST_LIST; i++) {
+                for (int i = 0; entry != head && i < ROBUST_LIST_LIMIT; i++) {
                     if (entry != pending) {
-                        ownerDied(thread, entry + offset);
+                        markOwnerDied(thread, entry + offset);
                     }
                     entry = memory.readLong(entry) & ~1;
                 }
                 if (pending != 0) {
-                    ownerDied(thread, pending + offset);
+                    markOwnerDied(thread, pending + offset);
                 }
             }
             return true;
@@ -130,15 +133,16 @@ record FutexCalls(Kernel kernel) {
         }
     }
 
-    private void ownerDied(GuestThread thread, long address) {
+    private void markOwnerDied(GuestThread thread, long address) {
         var memory = thread.tracee.memory();
         int value = memory.readInt(address);
-        if ((value & OWNER) == thread.id) {
-            memory.writeInt(address, value & WAITERS | OWNER_DIED);
+        if ((value & FUTEX_TID_MASK) == thread.id) {
+            memory.writeInt(address, value & FUTEX_WAITERS | FUTEX_OWNER_DIED);
         }
-        if ((value & OWNER) == thread.id || value == 0) {
-            kernel.futexes().wake(thread.process.memory.word(address), 1, Futexes.ANY);
-            kernel.futexes().unlocked();
+        if ((value & FUTEX_TID_MASK) == thread.id || value == 0) {
+            kernel.futexes()
+                    .wake(thread.process.memory.wordAt(address), 1, Futexes.BITSET_MATCH_ANY);
+            kernel.futexes().recordUnlock();
         }
     }
 }

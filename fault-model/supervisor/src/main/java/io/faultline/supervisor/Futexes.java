@@ -7,16 +7,16 @@ import java.util.Map;
 /// in FIFO order.
 final class Futexes {
     /// `FUTEX_BITSET_MATCH_ANY`.
-    static final int ANY = -1;
+    static final int BITSET_MATCH_ANY = -1;
 
     private final GuestScheduler scheduler;
 
     /// In the order in which they began to wait.
     private final Map<InterceptedCall, Waiter> waiters = new LinkedHashMap<>();
 
-    private long unlocks;
+    private long unlockCount;
 
-    private record Waiter(AddressSpace.Word word, int bits) {}
+    private record Waiter(AddressSpace.Word word, int bitset) {}
 
     Futexes(GuestScheduler scheduler) {
         this.scheduler = scheduler;
@@ -27,13 +27,13 @@ final class Futexes {
     }
 
     /// Counts the releases of priority-inheriting futexes. Their waiters try again after each.
-    long unlocks() {
-        return unlocks;
+    long unlockCount() {
+        return unlockCount;
     }
 
-    void unlocked() {
-        unlocks++;
-        scheduler.recheck();
+    void recordUnlock() {
+        unlockCount++;
+        scheduler.recheckBlockedCalls();
     }
 
     void cancel(InterceptedCall call) {
@@ -48,7 +48,7 @@ final class Futexes {
             var waiter = entry.getValue();
             if (waiter.word.offset() == word.offset()
                     && waiter.word.object() == word.object()
-                    && (waiter.bits & bits) != 0) {
+                    && (waiter.bitset & bits) != 0) {
                 each.remove();
                 scheduler.complete(entry.getKey(), 0);
                 woken++;

@@ -10,7 +10,7 @@ import io.faultline.supervisor.ptrace.GuestMemory;
 /// @param ranges pairs of an address and a length, as in `struct iovec`
 record GuestBuffers(GuestMemory memory, long... ranges) {
     /// `MAX_RW_COUNT`, beyond which Linux makes a transfer short.
-    private static final int LONGEST = 0x7FFF_F000;
+    private static final int MAX_RW_COUNT = 0x7FFF_F000;
 
     private static final int IOV_MAX = 1024;
 
@@ -28,27 +28,33 @@ record GuestBuffers(GuestMemory memory, long... ranges) {
     static GuestBuffers vector(GuestMemory memory, long address, long count) {
         ErrnoException.failIf(count < 0 || count > IOV_MAX, Errno.EINVAL);
         var ranges = new long[2 * (int) count];
-        memory.struct(address, Long.BYTES * ranges.length).asLongBuffer().get(ranges);
+        memory.readStruct(address, Long.BYTES * ranges.length).asLongBuffer().get(ranges);
         return new GuestBuffers(memory, ranges);
     }
 
     int length() {
         long total = 0;
         for (int i = 1; i < ranges.length; i += 2) {
-            total += Math.clamp(ranges[i], 0, LONGEST);
+            total += Math.clamp(ranges[i], 0, MAX_RW_COUNT);
         }
-        return (int) Math.min(total, LONGEST);
+        return (int) Math.min(total, MAX_RW_COUNT);
     }
 
     /// Up to `limit` bytes of their content, from an offset on.
     byte[] gather(int offset, int limit) {
         var bytes = new byte[Math.min(limit, length() - offset)];
-        each(offset, bytes.length, (address, at, count) -> memory.read(address, bytes, at, count));
+        forEachRange(
+                offset,
+                bytes.length,
+                (address, at, count) -> memory.read(address, bytes, at, count));
         return bytes;
     }
 
     void scatter(int offset, byte[] bytes) {
-        each(offset, bytes.length, (address, at, count) -> memory.write(address, bytes, at, count));
+        forEachRange(
+                offset,
+                bytes.length,
+                (address, at, count) -> memory.write(address, bytes, at, count));
     }
 
     @FunctionalInterface
@@ -56,7 +62,7 @@ record GuestBuffers(GuestMemory memory, long... ranges) {
         void copy(long address, int at, int count);
     }
 
-    private void each(int offset, int length, Copy copy) {
+    private void forEachRange(int offset, int length, Copy copy) {
         long skipped = offset;
         int done = 0;
         for (int i = 0; i < ranges.length && done < length; i += 2) {

@@ -12,15 +12,15 @@ final class GuestClock {
     static final long SECOND = 1_000_000_000;
 
     /// How often a thread may read the clock without a system call before others run.
-    private static final int READS = 1000;
+    private static final int CLOCK_READ_BUDGET = 1000;
 
     /// How often it may lock a mutex likewise. A loop that polls under a mutex makes no system
     /// call.
-    private static final int LOCKS = 10_000;
+    private static final int MUTEX_LOCK_BUDGET = 10_000;
 
     private final Set<IntervalTimer> realtimeTimers = new LinkedHashSet<>();
     private final SimulatedHost host;
-    private final SharedPages shared;
+    private final SharedPages sharedPages;
     private long monotonic;
     private long realtimeOffset;
 
@@ -33,9 +33,9 @@ final class GuestClock {
         }
     }
 
-    GuestClock(SimulatedHost host, SharedPages shared) {
+    GuestClock(SimulatedHost host, SharedPages sharedPages) {
         this.host = host;
-        this.shared = shared;
+        this.sharedPages = sharedPages;
         synchronize();
     }
 
@@ -46,13 +46,13 @@ final class GuestClock {
     }
 
     /// Writes the time to the shared page, before a guest runs its own code.
-    void publish() {
-        shared.setClock(monotonic, realtimeOffset, READS, LOCKS);
+    void writeToSharedPage() {
+        sharedPages.setClock(monotonic, realtimeOffset, CLOCK_READ_BUDGET, MUTEX_LOCK_BUDGET);
     }
 
     /// Reads the time back from the shared page, after the guest has stopped.
-    void collect() {
-        monotonic = Math.max(monotonic, shared.clock());
+    void readFromSharedPage() {
+        monotonic = Math.max(monotonic, sharedPages.clock());
     }
 
     /// The timers that wait for a time on the real-time clock.
@@ -73,7 +73,7 @@ final class GuestClock {
     }
 
     /// How far it is ahead of the simulation.
-    long lead() {
+    long nanosAhead() {
         return Math.max(0, monotonic - host.nanoTime());
     }
 

@@ -26,10 +26,10 @@ final class GuestProcess {
     final DescriptorTable descriptors;
 
     /// The signals that every thread had blocked when they were sent.
-    final PendingSignals pending = new PendingSignals();
+    final PendingSignals pendingSignals = new PendingSignals();
 
     /// The real descriptors of the files that it has mapped.
-    final Map<OpenFile, Long> mapped = new HashMap<>(); // never iterated
+    final Map<OpenFile, Long> mappedFileDescriptors = new HashMap<>(); // never iterated
 
     /// Null for the first process, and for an orphan.
     GuestProcess parent;
@@ -40,9 +40,9 @@ final class GuestProcess {
     AddressSpace memory = new AddressSpace();
     String executable = "";
     ProcessObserver observer;
-    Credentials credentials = Credentials.SERVICE;
-    String directory = "/";
-    int group;
+    Credentials credentials = Credentials.SERVICE_USER;
+    String workingDirectory = "/";
+    int processGroup;
     int session;
     int umask = DEFAULT_UMASK;
     int parentDeathSignal;
@@ -63,51 +63,51 @@ final class GuestProcess {
     final List<Set<Long>> waitingLoops = new ArrayList<>(0);
 
     /// Notifies its [SignalFile]s of a new signal.
-    Runnable signalled = () -> {};
+    Runnable signalListener = () -> {};
 
     /// The timers of `setitimer`, by number.
     final SortedMap<Integer, IntervalTimer> intervalTimers = new TreeMap<>();
 
     /// The timers from `timer_create`, by id.
-    final SortedMap<Integer, TimerCalls.PosixTimer> timers = new TreeMap<>();
+    final SortedMap<Integer, TimerCalls.PosixTimer> posixTimers = new TreeMap<>();
 
     /// The real processor time that has been reported.
-    long measured;
+    long reportedCpuNanos;
 
     /// The command that it belongs to; null for a process of the host's program.
-    SideCommand side;
+    SideCommand sideCommand;
 
     /// When it was created, on the monotonic clock.
-    long started;
+    long startedAt;
 
     /// The call that waits until this process executes a program or ends.
     InterceptedCall vforkCall;
 
     /// As from `waitpid`; empty while it runs.
-    OptionalInt status = OptionalInt.empty();
+    OptionalInt waitStatus = OptionalInt.empty();
 
     /// Creates a process without a parent.
     ///
     /// @param inodes supplies the inode numbers of sockets and pipes
     GuestProcess(int id, LongSupplier inodes) {
         this.id = id;
-        descriptors = new DescriptorTable(inodes, this::closing);
-        group = id;
+        descriptors = new DescriptorTable(inodes, this::onDescriptorClose);
+        processGroup = id;
         session = id;
     }
 
     GuestProcess(int id, GuestProcess parent, boolean sharesMemory) {
         this.id = id;
         this.parent = parent;
-        descriptors = parent.descriptors.copy(this::closing);
-        mapped.putAll(parent.mapped);
+        descriptors = parent.descriptors.copy(this::onDescriptorClose);
+        mappedFileDescriptors.putAll(parent.mappedFileDescriptors);
         memory = sharesMemory ? parent.memory.share() : parent.memory.copy();
         executable = parent.executable;
-        observer = parent.observer.forked();
-        side = parent.side;
+        observer = parent.observer.onFork();
+        sideCommand = parent.sideCommand;
         credentials = parent.credentials;
-        directory = parent.directory;
-        group = parent.group;
+        workingDirectory = parent.workingDirectory;
+        processGroup = parent.processGroup;
         session = parent.session;
         umask = parent.umask;
         limits = parent.limits.copy();
@@ -117,23 +117,23 @@ final class GuestProcess {
     }
 
     /// Closing any descriptor of a file releases the process's POSIX locks on it.
-    private void closing(OpenFileDescription description) {
+    private void onDescriptorClose(OpenFileDescription description) {
         if (description instanceof OpenFile file) {
             file.unlockAll(this);
         }
     }
 
     int parentId() {
-        return parent != null ? parent.id : id == ProcessTable.INIT ? 0 : ProcessTable.INIT;
+        return parent != null ? parent.id : id == ProcessTable.INIT_PID ? 0 : ProcessTable.INIT_PID;
     }
 
     void deleteTimers() {
-        timers.values().forEach(it -> it.timer().cancel());
-        timers.clear();
+        posixTimers.values().forEach(it -> it.timer().cancel());
+        posixTimers.clear();
     }
 
     boolean hasExited() {
-        return status.isPresent();
+        return waitStatus.isPresent();
     }
 
     /// The file name of its program.

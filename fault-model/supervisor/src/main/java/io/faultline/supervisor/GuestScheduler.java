@@ -27,53 +27,56 @@ final class GuestScheduler {
     private static final long TIMESTAMP_NANOS = 25;
 
     /// The average number of stops after which a thread is preempted.
-    private static final int PREEMPT_EVERY = 50;
+    private static final int MEAN_STOPS_PER_PREEMPTION = 50;
 
     /// How long a spinning thread sleeps, in nanoseconds, and how often that time can double.
-    private static final long SPIN_SLEEP = 250_000;
+    private static final long SPIN_SLEEP_NANOS = 250_000;
 
-    private static final int MOST_DOUBLINGS = 8;
+    private static final int MAX_SLEEP_DOUBLINGS = 8;
 
     /// After how many sleeps, about 10 s, a loop with a counter is taken to wait for nothing.
-    private static final int MOST_COUNTING_SLEEPS = 164;
+    private static final int MAX_COUNTING_SLEEPS = 164;
 
     private final Kernel kernel;
-    private final UnaryOperator<Runnable> entry;
-    private final SpinDetector spins;
+    private final UnaryOperator<Runnable> kernelEntry;
+    private final SpinDetector spinDetector;
     private final ProcessorAffinity affinity;
 
     /// The calls that are blocked, in the order in which they began to wait.
-    private final Set<InterceptedCall> blocked = new LinkedHashSet<>();
+    private final Set<InterceptedCall> blockedCalls = new LinkedHashSet<>();
 
     /// The scheduled steps, and the calls that wait for the disk.
-    private int busy;
+    private int pendingWorkCount;
 
     private boolean isStopped;
 
     /// The real threads behind the steps.
     ///
-    /// @param entry wraps kernel code, so that an event can run it
-    record Tracing(UnaryOperator<Runnable> entry, SpinDetector spins, ProcessorAffinity affinity) {}
+    /// @param kernelEntry wraps kernel code, so that an event can run it
+    record Tracing(
+            UnaryOperator<Runnable> kernelEntry,
+            SpinDetector spinDetector,
+            ProcessorAffinity affinity) {}
 
     GuestScheduler(Kernel kernel, Tracing tracing) {
         this.kernel = kernel;
-        entry = tracing.entry;
-        spins = tracing.spins;
+        kernelEntry = tracing.kernelEntry;
+        spinDetector = tracing.spinDetector;
         affinity = tracing.affinity;
     }
 
     /// No thread is scheduled from now on.
     void stop() {
         isStopped = true;
-        blocked.forEach(GuestScheduler::cancelTimer);
-        blocked.clear();
+        blockedCalls.forEach(GuestScheduler::cancelTimer);
+        blockedCalls.clear();
     }
 
     /// Runs an action after some time on the guests' clock.
     ///
     /// @return cancels it
     Runnable after(long nanos, Runnable action) {
-        return kernel.host().after(kernel.clock().lead() + nanos, entry.apply(action));
+        return kernel.host().after(kernel.clock().nanosAhead() + nanos, kernelEntry.apply(action));
     }
 
     /// Schedules a thread's next step. A blocked thread retries its call.
@@ -82,27 +85,27 @@ final class GuestScheduler {
     }
 
     private void schedule(GuestThread thread, long delay) {
-        if (thread.isScheduled || thread.isGone || isStopped) {
+        if (thread.isScheduled || thread.hasExited || isStopped) {
             return;
         }
-        forget(thread);
+        cancelWait(thread);
         thread.isScheduled = true;
-        busy++;
+        pendingWorkCount++;
         if (thread.step == null) {
-            thread.step = entry.apply(() -> step(thread));
+            thread.step = kernelEntry.apply(() -> step(thread));
         }
         var step = thread.step;
-        if (thread.owedWork > 0) {
-            thread.endWork = kernel.host().compute(thread.owedWork, step);
-            thread.owedWork = 0;
+        if (thread.pendingWorkNanos > 0) {
+            thread.endWork = kernel.host().scheduleAfterWork(thread.pendingWorkNanos, step);
+            thread.pendingWorkNanos = 0;
         } else {
-            kernel.host().schedule(kernel.clock().lead() + delay, step);
+            kernel.host().schedule(kernel.clock().nanosAhead() + delay, step);
         }
     }
 
     /// Ends a thread's wait without waking it.
-    void forget(GuestThread thread) {
-        if (thread.call != null && blocked.remove(thread.call)) {
+    void cancelWait(GuestThread thread) {
+        if (thread.call != null && blockedCalls.remove(thread.call)) {
             cancelTimer(thread.call);
         }
         if (thread.endWork != null && !isStopped) {
@@ -129,17 +132,17 @@ final class GuestScheduler {
     /// @param start gets the callback for the disk's result
     /// @param finished receives that result, and must wake the thread
     long awaitDisk(InterceptedCall call, Consumer<IntConsumer> start, IntConsumer finished) {
-        busy++;
+        pendingWorkCount++;
         start.accept(result -> {
-            busy--;
+            pendingWorkCount--;
             finished.accept(result);
         });
         return call.await(null, InterceptedCall.OnSignal.WAIT);
     }
 
     /// Wakes the threads whose conditions now hold.
-    void recheck() {
-        wakeAll(call -> call.condition != null && call.condition.getAsBoolean());
+    void recheckBlockedCalls() {
+        wakeAll(call -> call.wakeCondition != null && call.wakeCondition.getAsBoolean());
     }
 
     void recheckRealtimeDeadlines() {
@@ -148,7 +151,7 @@ final class GuestScheduler {
 
     private void wakeAll(Predicate<InterceptedCall> which) {
         var woken = new ArrayList<GuestThread>(0);
-        for (var call : blocked) {
+        for (var call : blockedCalls) {
             if (which.test(call)) {
                 woken.add(call.thread);
             }
@@ -159,47 +162,47 @@ final class GuestScheduler {
     private void step(GuestThread thread) {
         thread.endWork = null;
         var delay =
-                !thread.isGone && (thread.call == null || attempt(thread.call))
+                !thread.hasExited && (thread.call == null || attemptCall(thread.call))
                         ? run(thread)
                         : OptionalLong.empty();
         thread.isScheduled = false;
-        measure(thread.process);
+        reportCpuTime(thread.process);
         if (delay.isPresent()) {
             schedule(thread, delay.getAsLong());
         }
-        busy--;
-        if (busy == 0) {
-            kernel.host().idle();
+        pendingWorkCount--;
+        if (pendingWorkCount == 0) {
+            kernel.host().onIdle();
         }
     }
 
     /// @return the time until the thread's next step; empty if it has blocked or ended
     private OptionalLong run(GuestThread thread) {
-        affinity.follow(thread.tracee);
+        affinity.pinGuest(thread.tracee);
         int signal = 0;
         while (true) {
-            thread.owedWork = signal == 0 ? kernel.host().takeOwedWork() : 0;
-            if (thread.owedWork > 0) {
-                thread.charge(thread.owedWork);
+            thread.pendingWorkNanos = signal == 0 ? kernel.host().takePendingWork() : 0;
+            if (thread.pendingWorkNanos > 0) {
+                thread.chargeCpuTime(thread.pendingWorkNanos);
                 return OptionalLong.of(0);
             }
             var stopped = resume(thread, signal);
             if (stopped.isEmpty()) {
-                return spun(thread);
+                return sleepSpinningThread(thread);
             }
             var stop = stopped.get();
-            thread.spins = 0;
+            thread.consecutiveSpins = 0;
             signal = 0;
             if (stop.isExit()) {
-                died(thread, stop);
+                onProcessDeath(thread, stop);
                 return OptionalLong.empty();
             }
             if (stop.isIntercepted()) {
-                if (kernel.segfaults().observe(thread)) {
+                if (kernel.segfaultHandlers().recordSigaction(thread)) {
                     continue;
                 }
-                SpinDetector.leftLoop(thread);
-                if (!attempt(begin(thread))) {
+                SpinDetector.onSystemCall(thread);
+                if (!attemptCall(beginCall(thread))) {
                     return OptionalLong.empty();
                 }
             } else {
@@ -208,65 +211,68 @@ final class GuestScheduler {
                                 ? thread.tracee.emulateTrapped(kernel.clock().monotonic())
                                 : Trap.NONE;
                 if (trap == Trap.NONE) {
-                    signal = kernel.signals().arrived(thread, stop.signal());
+                    signal = kernel.signals().onDeliveryStop(thread, stop.signal());
                     continue;
                 }
-                kernel.segfaults().restore(thread);
+                kernel.segfaultHandlers().restoreHandler(thread);
                 if (trap == Trap.IDENTIFICATION) {
                     continue;
                 }
                 kernel.clock().advance(TIMESTAMP_NANOS);
             }
-            if (Long.remainderUnsigned(kernel.host().schedulingRandom(), PREEMPT_EVERY) == 0) {
+            if (Long.remainderUnsigned(kernel.host().schedulingRandom(), MEAN_STOPS_PER_PREEMPTION)
+                    == 0) {
                 return OptionalLong.of(0);
             }
         }
     }
 
     /// Reports the real processor time that a process of the program has used since the last call.
-    void measure(GuestProcess process) {
-        if (!process.hasExited() && process.side == null) {
+    void reportCpuTime(GuestProcess process) {
+        if (!process.hasExited() && process.sideCommand == null) {
             long total =
-                    Math.max(process.measured, kernel.real().processorTime(process.leader.tid()));
-            kernel.host().measured(total - process.measured);
-            process.measured = total;
+                    Math.max(
+                            process.reportedCpuNanos,
+                            kernel.realSystem().processorTime(process.leader.tid()));
+            kernel.host().reportCpuTime(total - process.reportedCpuNanos);
+            process.reportedCpuNanos = total;
         }
     }
 
     /// Lets a thread that waits in a loop sleep.
-    private OptionalLong spun(GuestThread thread) {
+    private OptionalLong sleepSpinningThread(GuestThread thread) {
         if (!thread.countingLoop.isEmpty()) {
-            if (thread.spins >= MOST_COUNTING_SLEEPS) {
-                abortEndless(thread);
+            if (thread.consecutiveSpins >= MAX_COUNTING_SLEEPS) {
+                abortEndlessLoop(thread);
             }
             kernel.refuse(Facility.COUNTING_LOOPS);
         }
-        long sleep = SPIN_SLEEP << Math.min(thread.spins++, MOST_DOUBLINGS);
-        thread.charge(sleep);
+        long sleep = SPIN_SLEEP_NANOS << Math.min(thread.consecutiveSpins++, MAX_SLEEP_DOUBLINGS);
+        thread.chargeCpuTime(sleep);
         return OptionalLong.of(sleep);
     }
 
     private Optional<PtraceStop> resume(GuestThread thread, int signal) {
-        kernel.clock().publish();
-        var stop = spins.run(thread, signal);
-        kernel.clock().collect();
+        kernel.clock().writeToSharedPage();
+        var stop = spinDetector.run(thread, signal);
+        kernel.clock().readFromSharedPage();
         return stop;
     }
 
     /// The real kernel has ended the process, which a fatal signal makes it do.
-    private void died(GuestThread thread, PtraceStop stop) {
-        if (spins.hasKilled()) {
-            abortEndless(thread);
+    private void onProcessDeath(GuestThread thread, PtraceStop stop) {
+        if (spinDetector.hasKilled()) {
+            abortEndlessLoop(thread);
             return;
         }
         int status = thread.tracee.exitStatus(stop);
         if (status == SignalDelivery.SIGKILL) {
-            throw thread.tracee.killedOutside();
+            throw thread.tracee.externalKillException();
         }
-        kernel.processes().end(thread.process, status & ProcessTable.SIGNAL_BITS);
+        kernel.processes().terminate(thread.process, status & ProcessTable.FATAL_SIGNAL_MASK);
     }
 
-    private void abortEndless(GuestThread thread) {
+    private void abortEndlessLoop(GuestThread thread) {
         kernel.host()
                 .abort(
                         "%s makes no progress: thread %s of %s (process %s) has computed for %s s without a system call, during which no other thread runs and virtual time stands still"
@@ -275,25 +281,25 @@ final class GuestScheduler {
                                         thread.id,
                                         thread.process.name(),
                                         thread.process.id,
-                                        spins.limit().toSeconds()));
+                                        spinDetector.limit().toSeconds()));
     }
 
-    private InterceptedCall begin(GuestThread thread) {
+    private InterceptedCall beginCall(GuestThread thread) {
         kernel.clock().advance(CALL_NANOS);
-        thread.charge(CALL_NANOS);
+        thread.chargeCpuTime(CALL_NANOS);
         thread.call = new InterceptedCall(thread, kernel.clock());
         if (kernel.host().tracesCalls()) {
-            thread.call.details = new ArrayList<>();
+            thread.call.traceDetails = new ArrayList<>();
         }
         return thread.call;
     }
 
     /// @return whether the thread can continue
-    private boolean attempt(InterceptedCall call) {
+    private boolean attemptCall(InterceptedCall call) {
         var thread = call.thread;
         long result =
-                call.result.isPresent() ? call.result.getAsLong() : kernel.calls().handle(call);
-        if (result == InterceptedCall.BLOCKED && !thread.isGone) {
+                call.result.isPresent() ? call.result.getAsLong() : kernel.callTable().handle(call);
+        if (result == InterceptedCall.BLOCKED && !thread.hasExited) {
             if (call.onSignal == InterceptedCall.OnSignal.WAIT
                     || !kernel.signals().isDeliverable(thread)) {
                 block(call);
@@ -303,42 +309,45 @@ final class GuestScheduler {
         }
         thread.call = null;
         call.release();
-        if (call.details != null) {
-            kernel.host().returned(call.traced(result == InterceptedCall.NO_RETURN ? 0 : result));
+        if (call.traceDetails != null) {
+            kernel.host()
+                    .onCallReturned(
+                            call.toTracedCall(result == InterceptedCall.NO_RETURN ? 0 : result));
         }
-        if (result != InterceptedCall.NO_RETURN && !thread.isGone) {
-            thread.tracee.finish(result);
+        if (result != InterceptedCall.NO_RETURN && !thread.hasExited) {
+            thread.tracee.finishCall(result);
         }
-        return !thread.isGone;
+        return !thread.hasExited;
     }
 
     private void block(InterceptedCall call) {
-        blocked.add(call);
+        blockedCalls.add(call);
         if (!call.deadline.isNever()) {
             var clock = kernel.clock();
             call.cancelTimer =
                     kernel.host()
                             .after(
-                                    clock.lead() + clock.remaining(call.deadline),
-                                    () -> expire(call));
+                                    clock.nanosAhead() + clock.remaining(call.deadline),
+                                    () -> onTimeout(call));
         }
     }
 
-    private void expire(InterceptedCall call) {
-        if (blocked.remove(call)) {
+    private void onTimeout(InterceptedCall call) {
+        if (blockedCalls.remove(call)) {
             call.cancelTimer = null;
             wake(call.thread);
         }
     }
 
     private long interrupt(InterceptedCall call) {
-        call.whenInterrupted.run();
-        if (call.progress > 0) {
-            return call.progress;
+        call.onInterrupt.run();
+        if (call.bytesTransferred > 0) {
+            return call.bytesTransferred;
         }
-        if (call.maskAddress != 0) {
+        if (call.signalMaskAddress != 0) {
             // It returns at once, and leaves Linux to restore the mask after the handler.
-            call.thread.tracee.execute(SystemCall.RT_SIGSUSPEND, call.maskAddress, Long.BYTES);
+            call.thread.tracee.execute(
+                    SystemCall.RT_SIGSUSPEND, call.signalMaskAddress, Long.BYTES);
         } else if (call.onSignal == InterceptedCall.OnSignal.RESTART) {
             call.thread.tracee.interrupt();
             return InterceptedCall.NO_RETURN;

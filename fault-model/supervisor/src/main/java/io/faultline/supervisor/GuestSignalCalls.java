@@ -9,14 +9,14 @@ import io.faultline.supervisor.ptrace.Tracee;
 record GuestSignalCalls(Kernel kernel) {
     long kill(InterceptedCall call) {
         int id = call.intArg(0);
-        var signal = signal(call, 1, SignalInfo.SI_USER);
-        int group = id == 0 ? call.process.group : -id;
+        var signal = signalArgument(call, 1, SignalInfo.SI_USER);
+        int group = id == 0 ? call.process.processGroup : -id;
         var targets =
                 kernel.processes().all().stream()
                         .filter(it ->
                                 id == -1
-                                        ? it != call.process && it.id != ProcessTable.INIT
-                                        : it.id == id || it.group == group)
+                                        ? it != call.process && it.id != ProcessTable.INIT_PID
+                                        : it.id == id || it.processGroup == group)
                         .toList();
         ErrnoException.failIf(targets.isEmpty(), Errno.ESRCH);
         var permitted =
@@ -33,27 +33,32 @@ record GuestSignalCalls(Kernel kernel) {
         kernel.signals()
                 .send(
                         kernel.processes().thread(call.intArg(index)),
-                        signal(call, index + 1, SignalInfo.SI_TKILL));
+                        signalArgument(call, index + 1, SignalInfo.SI_TKILL));
         return 0;
     }
 
     /// As `rt_sigqueueinfo(2)`.
-    long queue(InterceptedCall call) {
+    long sigqueueinfo(InterceptedCall call) {
         kernel.signals()
-                .send(kernel.processes().get(call.process, call.intArg(0)), queued(call, 1));
+                .send(
+                        kernel.processes().get(call.process, call.intArg(0)),
+                        readQueuedSignal(call, 1));
         return 0;
     }
 
     long queueToThread(InterceptedCall call) {
-        kernel.signals().send(kernel.processes().thread(call.intArg(1)), queued(call, 2));
+        kernel.signals().send(kernel.processes().thread(call.intArg(1)), readQueuedSignal(call, 2));
         return 0;
     }
 
     /// @param index of the argument with the signal; its `siginfo_t` follows
-    private static SignalInfo queued(InterceptedCall call, int index) {
-        var info = call.memory.struct(call.arg(index + 1), Tracee.SIGNAL_INFO_SIZE);
+    private static SignalInfo readQueuedSignal(InterceptedCall call, int index) {
+        var info = call.memory.readStruct(call.arg(index + 1), Tracee.SIGNAL_INFO_SIZE);
         return new SignalInfo(
-                signal(call, index, 0).number(), info.getInt(8), info.getInt(16), info.getLong(24));
+                signalArgument(call, index, 0).number(),
+                info.getInt(8),
+                info.getInt(16),
+                info.getLong(24));
     }
 
     long pidfdSendSignal(InterceptedCall call) {
@@ -62,13 +67,15 @@ record GuestSignalCalls(Kernel kernel) {
         kernel.signals()
                 .send(
                         target,
-                        call.arg(2) == 0 ? signal(call, 1, SignalInfo.SI_USER) : queued(call, 1));
+                        call.arg(2) == 0
+                                ? signalArgument(call, 1, SignalInfo.SI_USER)
+                                : readQueuedSignal(call, 1));
         return 0;
     }
 
-    private static SignalInfo signal(InterceptedCall call, int index, int code) {
+    private static SignalInfo signalArgument(InterceptedCall call, int index, int code) {
         int number = call.intArg(index);
-        ErrnoException.failIf(number < 0 || number > SignalDelivery.LAST, Errno.EINVAL);
+        ErrnoException.failIf(number < 0 || number > SignalDelivery.MAX_SIGNAL, Errno.EINVAL);
         return new SignalInfo(number, code, call.process.id, 0);
     }
 
@@ -77,7 +84,7 @@ record GuestSignalCalls(Kernel kernel) {
     }
 
     long sigsuspend(InterceptedCall call) {
-        call.useMask(call.arg(0));
+        call.useSignalMask(call.arg(0));
         return pause(call);
     }
 
@@ -88,9 +95,9 @@ record GuestSignalCalls(Kernel kernel) {
             call.memory.write(call.arg(1), signal.get().encode());
             return signal.get().number();
         }
-        return call.timeout(call.timespec(call.arg(2)))
+        return call.withTimeout(call.readTimespec(call.arg(2)))
                 .await(
-                        () -> (SignalDelivery.pending(call.thread) & wanted) != 0,
+                        () -> (SignalDelivery.pendingMask(call.thread) & wanted) != 0,
                         InterceptedCall.OnSignal.FAIL,
                         -Errno.EAGAIN);
     }
@@ -98,15 +105,15 @@ record GuestSignalCalls(Kernel kernel) {
     long signalfd(InterceptedCall call, int flags) {
         long mask = call.memory.readLong(call.arg(1));
         if (call.intArg(0) != -1) {
-            call.description(0, SignalFile.class, Errno.EINVAL).watch(mask);
+            call.description(0, SignalFile.class, Errno.EINVAL).setMask(mask);
             return call.intArg(0);
         }
         var file =
                 new SignalFile(
                         call.process,
                         DescriptorCalls.creationFlags(flags),
-                        kernel.scheduler()::recheck);
-        file.watch(mask);
+                        kernel.scheduler()::recheckBlockedCalls);
+        file.setMask(mask);
         return call.process.descriptors.add(file, flags);
     }
 }

@@ -10,16 +10,16 @@ final class GuestThread {
     final int id;
     final GuestProcess process;
     final Tracee tracee;
-    final PendingSignals pending = new PendingSignals();
+    final PendingSignals pendingSignals = new PendingSignals();
 
     /// The call that it is blocked in, or is about to retry; else null.
     InterceptedCall call;
 
     /// The word that is cleared when it exits; 0 for none.
-    long clearOnExit;
+    long clearTidAddress;
 
     /// How often in a row it was found in a loop that changes nothing.
-    int spins;
+    int consecutiveSpins;
 
     /// The addresses of a loop with a counter in which it has given way, since its last system
     /// call.
@@ -28,7 +28,7 @@ final class GuestThread {
     final ProcessorTime cpu = new ProcessorTime();
 
     /// The nanoseconds of declared work that precede its next step.
-    long owedWork;
+    long pendingWorkNanos;
 
     /// Ends the work that it is doing; else null.
     Runnable endWork;
@@ -39,7 +39,7 @@ final class GuestThread {
     /// Whether a step of it is posted or running.
     boolean isScheduled;
 
-    boolean isGone;
+    boolean hasExited;
 
     GuestThread(int id, GuestProcess process, Tracee tracee) {
         this.id = id;
@@ -47,13 +47,13 @@ final class GuestThread {
         this.tracee = tracee;
     }
 
-    void charge(long nanos) {
+    void chargeCpuTime(long nanos) {
         cpu.add(nanos);
         process.cpu.add(nanos);
     }
 
     /// The signals that it blocks now.
     long signalMask() {
-        return call != null && call.maskAddress != 0 ? call.mask : tracee.signalMask();
+        return call != null && call.signalMaskAddress != 0 ? call.signalMask : tracee.signalMask();
     }
 }

@@ -28,7 +28,7 @@ final class InterceptedCall {
     /// Stands for no timeout.
     static final long FOREVER = Long.MAX_VALUE;
 
-    private static final long LONGEST_SECONDS = 4_000_000_000L;
+    private static final long MAX_TIMEOUT_SECONDS = 4_000_000_000L;
     private static final long MICROSECOND = 1000;
 
     /// What a signal with a handler does to a blocked call (`signal(7)`).
@@ -47,12 +47,12 @@ final class InterceptedCall {
     final SystemCall name;
 
     /// The address of the signal mask that holds during the call; 0 for the thread's own.
-    long maskAddress;
+    long signalMaskAddress;
 
-    long mask;
+    long signalMask;
 
     /// How many bytes a blocking transfer has moved so far.
-    int progress;
+    int bytesTransferred;
 
     /// Whether it has waited for the disk model's crash point.
     boolean hasStalled;
@@ -60,23 +60,23 @@ final class InterceptedCall {
     /// Null until the call first blocks.
     Deadline deadline;
 
-    BooleanSupplier condition;
+    BooleanSupplier wakeCondition;
     OnSignal onSignal = OnSignal.WAIT;
-    Runnable whenInterrupted = () -> {};
+    Runnable onInterrupt = () -> {};
     Runnable cancelTimer;
     OptionalLong result = OptionalLong.empty();
 
     /// What a trace shows besides the arguments; null if there is no trace.
-    List<String> details;
+    List<String> traceDetails;
 
     /// The FIFO that a blocked `open` has opened; else null.
-    Pipe.End opening;
+    Pipe.End openingFifo;
 
     /// The lock that it waits for; else null.
     LockCalls.Request awaitedLock;
 
     /// The descriptions that it keeps open until it returns, whatever happens to their descriptors.
-    private final List<OpenFileDescription> held = new ArrayList<>(1);
+    private final List<OpenFileDescription> heldDescriptions = new ArrayList<>(1);
 
     /// The description that each argument has referred to at its first use.
     private final OpenFileDescription[] descriptions = new OpenFileDescription[6];
@@ -111,8 +111,8 @@ final class InterceptedCall {
 
     String pathArg(int index) {
         var path = memory.readString(arg(index));
-        if (details != null) {
-            details.add('"' + path + '"');
+        if (traceDetails != null) {
+            traceDetails.add('"' + path + '"');
         }
         return path;
     }
@@ -127,13 +127,13 @@ final class InterceptedCall {
 
     void hold(OpenFileDescription description) {
         description.retain();
-        held.add(description);
+        heldDescriptions.add(description);
     }
 
     /// The call has returned, or its thread has ended.
     void release() {
-        held.forEach(OpenFileDescription::release);
-        held.clear();
+        heldDescriptions.forEach(OpenFileDescription::release);
+        heldDescriptions.clear();
     }
 
     /// The description in an argument, which must be of a type.
@@ -144,25 +144,27 @@ final class InterceptedCall {
     }
 
     /// The nanoseconds in a `struct timespec`; [#FOREVER] at address 0.
-    long timespec(long address) {
-        return time(address, 1);
+    long readTimespec(long address) {
+        return readTime(address, 1);
     }
 
     /// The nanoseconds in a `struct timeval`; [#FOREVER] at address 0.
-    long timeval(long address) {
-        return time(address, MICROSECOND);
+    long readTimeval(long address) {
+        return readTime(address, MICROSECOND);
     }
 
-    private long time(long address, long unit) {
+    private long readTime(long address, long unit) {
         if (address == 0) {
             return FOREVER;
         }
-        var time = memory.struct(address, 2 * Long.BYTES);
+        var time = memory.readStruct(address, 2 * Long.BYTES);
         long seconds = time.getLong();
         long fraction = time.getLong();
         ErrnoException.failIf(
                 seconds < 0 || fraction < 0 || fraction >= GuestClock.SECOND / unit, Errno.EINVAL);
-        return seconds > LONGEST_SECONDS ? FOREVER : seconds * GuestClock.SECOND + fraction * unit;
+        return seconds > MAX_TIMEOUT_SECONDS
+                ? FOREVER
+                : seconds * GuestClock.SECOND + fraction * unit;
     }
 
     void writeTimespec(long address, long nanos) {
@@ -175,9 +177,9 @@ final class InterceptedCall {
     }
 
     /// Applies a signal mask for the duration of the call; none at address 0.
-    void useMask(long address) {
-        maskAddress = address;
-        mask = address == 0 ? 0 : memory.readLong(address);
+    void useSignalMask(long address) {
+        signalMaskAddress = address;
+        signalMask = address == 0 ? 0 : memory.readLong(address);
     }
 
     /// Whether the handler has been called before.
@@ -190,11 +192,11 @@ final class InterceptedCall {
     }
 
     /// Sets the timeout, unless an earlier attempt has.
-    InterceptedCall timeout(long nanos) {
-        return isRetry() ? this : until(clock.in(nanos));
+    InterceptedCall withTimeout(long nanos) {
+        return isRetry() ? this : withDeadline(clock.in(nanos));
     }
 
-    InterceptedCall until(Deadline end) {
+    InterceptedCall withDeadline(Deadline end) {
         deadline = end;
         return this;
     }
@@ -203,8 +205,8 @@ final class InterceptedCall {
     ///
     /// @param wakes null if only a signal, the timeout or [GuestScheduler#complete] ends the wait
     long await(BooleanSupplier wakes, OnSignal effect, long onTimeout) {
-        timeout(FOREVER);
-        condition = wakes;
+        withTimeout(FOREVER);
+        wakeCondition = wakes;
         onSignal = effect;
         return clock.remaining(deadline) == 0 ? onTimeout : BLOCKED;
     }
@@ -219,12 +221,12 @@ final class InterceptedCall {
         return thread.tracee.execute(name, arg(0), arg(1), arg(2), arg(3), arg(4), arg(5));
     }
 
-    TracedCall traced(long returned) {
+    TracedCall toTracedCall(long returned) {
         var arguments = new ArrayList<String>();
         for (int i = 0; i < 3; i++) {
             arguments.add("0x" + Long.toHexString(arg(i)));
         }
-        arguments.addAll(new LinkedHashSet<>(details));
+        arguments.addAll(new LinkedHashSet<>(traceDetails));
         return new TracedCall(thread.id, name.toString(), String.join(", ", arguments), returned);
     }
 }

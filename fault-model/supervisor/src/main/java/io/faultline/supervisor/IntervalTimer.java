@@ -9,19 +9,19 @@ import java.util.function.LongConsumer;
 /// `alarm`, `setitimer`, `timerfd` and POSIX timers.
 final class IntervalTimer {
     private final Kernel kernel;
-    private final Optional<ProcessorTime> processor;
-    private final LongConsumer expired;
-    private Deadline next = Deadline.NEVER;
+    private final Optional<ProcessorTime> cpuTime;
+    private final LongConsumer onExpiry;
+    private Deadline nextDeadline = Deadline.NEVER;
     private long interval;
     private Runnable cancel = () -> {};
     private Runnable onClockSet = () -> {};
 
-    /// @param processor the time that it counts; empty for the host's clocks
-    /// @param expired receives how many periods have ended
-    IntervalTimer(Kernel kernel, Optional<ProcessorTime> processor, LongConsumer expired) {
+    /// @param cpuTime the time that it counts; empty for the host's clocks
+    /// @param onExpiry receives how many periods have ended
+    IntervalTimer(Kernel kernel, Optional<ProcessorTime> cpuTime, LongConsumer onExpiry) {
         this.kernel = kernel;
-        this.processor = processor;
-        this.expired = expired;
+        this.cpuTime = cpuTime;
+        this.onExpiry = onExpiry;
     }
 
     /// @param delay until it first expires; 0 to stop it
@@ -49,19 +49,17 @@ final class IntervalTimer {
     }
 
     private long now(boolean isRealtime) {
-        return processor
-                .map(ProcessorTime::nanos)
+        return cpuTime.map(ProcessorTime::nanos)
                 .orElse(isRealtime ? kernel.clock().realtime() : kernel.clock().monotonic());
     }
 
     private void arm(Deadline deadline) {
-        next = deadline;
+        nextDeadline = deadline;
         var scheduler = kernel.scheduler();
         cancel =
-                processor.isPresent()
-                        ? processor
-                                .get()
-                                .at(
+                cpuTime.isPresent()
+                        ? cpuTime.get()
+                                .addAlarm(
                                         deadline.nanos(),
                                         () -> scheduler.after(0, () -> expire(deadline)))
                         : scheduler.after(
@@ -71,14 +69,14 @@ final class IntervalTimer {
         }
     }
 
-    void clockWasSet() {
-        setAt(next, interval);
+    void handleClockSet() {
+        setAt(nextDeadline, interval);
         onClockSet.run();
     }
 
     /// A paused host can miss several periods.
     private void expire(Deadline deadline) {
-        if (deadline != next) {
+        if (deadline != nextDeadline) {
             return;
         }
         long late = now(deadline.isRealtime()) - deadline.nanos();
@@ -92,19 +90,21 @@ final class IntervalTimer {
             periods += Math.max(0, late) / interval;
             arm(new Deadline(deadline.isRealtime(), deadline.nanos() + periods * interval));
         }
-        expired.accept(periods);
+        onExpiry.accept(periods);
     }
 
     void cancel() {
         cancel.run();
         cancel = () -> {};
-        next = Deadline.NEVER;
+        nextDeadline = Deadline.NEVER;
         kernel.clock().realtimeTimers().remove(this);
     }
 
     /// 0 if it is stopped.
     long remaining() {
-        return next.isNever() ? 0 : Math.max(1, next.nanos() - now(next.isRealtime()));
+        return nextDeadline.isNever()
+                ? 0
+                : Math.max(1, nextDeadline.nanos() - now(nextDeadline.isRealtime()));
     }
 
     long interval() {

@@ -20,16 +20,17 @@ import java.util.function.Predicate;
 /// `netdevice(7)`.
 record IoctlCalls(Kernel kernel) {
     /// The size of `struct ifreq`, and of the name with which it begins.
-    private static final int REQUEST_SIZE = 40;
+    private static final int IFREQ_SIZE = 40;
 
-    private static final int NAME_SIZE = 16;
-    private static final int TYPE_BITS = 0xFF00;
-    private static final int QUEUE_LENGTH = 1000;
+    private static final int IFNAMSIZ = 16;
+    private static final int REQUEST_TYPE_MASK = 0xFF00;
+    private static final int TX_QUEUE_LENGTH = 1000;
 
     long ioctl(InterceptedCall call) {
         var description = call.description(0);
         int number = call.intArg(1);
-        boolean isForTerminal = (number & TYPE_BITS) == Ioctl.OTHER_TERMINAL_REQUESTS.number();
+        boolean isForTerminal =
+                (number & REQUEST_TYPE_MASK) == Ioctl.OTHER_TERMINAL_REQUESTS.number();
         var request =
                 Ioctl.TABLE
                         .find(number)
@@ -38,7 +39,7 @@ record IoctlCalls(Kernel kernel) {
                                         ? Ioctl.OTHER_TERMINAL_REQUESTS
                                         : kernel.lookUp(Ioctl.TABLE, number));
         return switch (request) {
-            case FIONREAD -> store(call, description.available());
+            case FIONREAD -> writeIntResult(call, description.available());
             case FIONBIO -> setFlag(call, OpenFlags.NON_BLOCKING);
             case FIOASYNC -> setFlag(call, OpenFlags.ASYNC);
             case FIOCLEX, FIONCLEX -> {
@@ -46,31 +47,37 @@ record IoctlCalls(Kernel kernel) {
                 yield 0;
             }
             case SIOCOUTQ ->
-                    store(call, call.description(0, GuestSocket.class, Errno.ENOTTY).outgoing());
+                    writeIntResult(
+                            call,
+                            call.description(0, GuestSocket.class, Errno.ENOTTY).outgoingBytes());
             case SIOCOUTQNSD ->
-                    store(
+                    writeIntResult(
                             call,
                             (int)
                                     call.description(0, InetSocket.class, Errno.ENOTTY)
                                             .tcp()
                                             .info()
-                                            .unsent());
+                                            .unsentBytes());
             case SIOCGIFCONF -> listInterfaces(call);
             case SIOCGIFNAME -> interfaceName(call);
-            case SIOCGIFINDEX -> describe(call, (it, value) -> value.putInt(it.index()));
-            case SIOCGIFFLAGS -> describe(call, (it, value) -> value.putShort((short) it.flags()));
-            case SIOCGIFMTU -> describe(call, (it, value) -> value.putInt(it.mtu()));
-            case SIOCGIFTXQLEN -> describe(call, (_, value) -> value.putInt(QUEUE_LENGTH));
-            case SIOCGIFADDR -> describe(call, (it, value) -> putAddress(value, it.address()));
+            case SIOCGIFINDEX -> describeInterface(call, (it, value) -> value.putInt(it.index()));
+            case SIOCGIFFLAGS ->
+                    describeInterface(call, (it, value) -> value.putShort((short) it.flags()));
+            case SIOCGIFMTU -> describeInterface(call, (it, value) -> value.putInt(it.mtu()));
+            case SIOCGIFTXQLEN ->
+                    describeInterface(call, (_, value) -> value.putInt(TX_QUEUE_LENGTH));
+            case SIOCGIFADDR ->
+                    describeInterface(call, (it, value) -> putAddress(value, it.address()));
             case SIOCGIFNETMASK ->
-                    describe(call, (_, value) -> putAddress(value, NetworkInterface.NETMASK));
+                    describeInterface(
+                            call, (_, value) -> putAddress(value, NetworkInterface.NETMASK));
             case SIOCGIFBRDADDR ->
-                    describe(
+                    describeInterface(
                             call,
                             (it, value) ->
                                     putAddress(value, it.address() | ~NetworkInterface.NETMASK));
             case SIOCGIFHWADDR ->
-                    describe(
+                    describeInterface(
                             call,
                             (it, value) ->
                                     value.putShort((short) it.hardwareType())
@@ -109,7 +116,7 @@ record IoctlCalls(Kernel kernel) {
         };
     }
 
-    private static long store(InterceptedCall call, int value) {
+    private static long writeIntResult(InterceptedCall call, int value) {
         call.memory.writeInt(call.arg(2), value);
         return 0;
     }
@@ -128,33 +135,35 @@ record IoctlCalls(Kernel kernel) {
         return NetworkInterface.of(kernel.host().sockets().address());
     }
 
-    private NetworkInterface find(InterceptedCall call, Predicate<NetworkInterface> which) {
+    private NetworkInterface findInterface(
+            InterceptedCall call, Predicate<NetworkInterface> which) {
         return interfaces(call).stream()
                 .filter(which)
                 .findFirst()
                 .orElseThrow(() -> new ErrnoException(Errno.ENODEV));
     }
 
-    private static ByteBuffer request(NetworkInterface named) {
-        return Abi.struct(REQUEST_SIZE).put(GuestText.encode(named.name())).position(NAME_SIZE);
+    private static ByteBuffer newIfreq(NetworkInterface named) {
+        return Abi.struct(IFREQ_SIZE).put(GuestText.encode(named.name())).position(IFNAMSIZ);
     }
 
     private static ByteBuffer putAddress(ByteBuffer value, int address) {
         return value.putInt(AddressFamily.AF_INET.number()).putInt(Integer.reverseBytes(address));
     }
 
-    private long describe(
+    private long describeInterface(
             InterceptedCall call, BiFunction<NetworkInterface, ByteBuffer, ByteBuffer> value) {
         var name = call.memory.readString(call.arg(2));
-        var found = find(call, it -> it.name().equals(name));
-        call.memory.write(call.arg(2), value.apply(found, request(found)));
+        var found = findInterface(call, it -> it.name().equals(name));
+        call.memory.write(call.arg(2), value.apply(found, newIfreq(found)));
         return 0;
     }
 
     private long interfaceName(InterceptedCall call) {
-        int index = call.memory.readInt(call.arg(2) + NAME_SIZE);
+        int index = call.memory.readInt(call.arg(2) + IFNAMSIZ);
         call.memory.write(
-                call.arg(2), request(find(call, it -> it.index() == index)).putInt(index));
+                call.arg(2),
+                newIfreq(findInterface(call, it -> it.index() == index)).putInt(index));
         return 0;
     }
 
@@ -163,13 +172,13 @@ record IoctlCalls(Kernel kernel) {
         long buffer = call.memory.readLong(call.arg(2) + Long.BYTES);
         int length = 0;
         for (var each : interfaces(call)) {
-            if (buffer == 0 || length + REQUEST_SIZE <= call.memory.readInt(call.arg(2))) {
+            if (buffer == 0 || length + IFREQ_SIZE <= call.memory.readInt(call.arg(2))) {
                 call.memory.write(
                         buffer == 0 ? 0 : buffer + length,
-                        putAddress(request(each), each.address()));
-                length += REQUEST_SIZE;
+                        putAddress(newIfreq(each), each.address()));
+                length += IFREQ_SIZE;
             }
         }
-        return store(call, length);
+        return writeIntResult(call, length);
     }
 }

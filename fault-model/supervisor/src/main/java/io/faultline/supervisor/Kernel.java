@@ -23,8 +23,8 @@ import java.util.Set;
 /// table) and gives them access to each other.
 final class Kernel {
     private final SimulatedHost host;
-    private final RealSystem real = new RealSystem();
-    private final SharedPages shared = new SharedPages(real);
+    private final RealSystem realSystem = new RealSystem();
+    private final SharedPages sharedPages = new SharedPages(realSystem);
 
     private final GuestClock clock;
     private final GuestScheduler scheduler;
@@ -35,10 +35,10 @@ final class Kernel {
     private final GuestFileSystem files;
     private final SystemFiles systemFiles;
     private final DiskMappings mappings;
-    private final UnixSocketNamespace unixNames = new UnixSocketNamespace(this);
-    private final SegfaultHandlers segfaults = new SegfaultHandlers(this);
-    private final CallTable calls;
-    private final Set<String> refusals = new HashSet<>();
+    private final UnixSocketNamespace unixSocketNamespace = new UnixSocketNamespace(this);
+    private final SegfaultHandlers segfaultHandlers = new SegfaultHandlers(this);
+    private final CallTable callTable;
+    private final Set<String> reportedFeatures = new HashSet<>();
 
     Kernel(
             SimulatedHost host,
@@ -47,24 +47,25 @@ final class Kernel {
             HostFiles hostFiles,
             Map<String, String> defaults) {
         this.host = host;
-        clock = new GuestClock(host, shared);
+        clock = new GuestClock(host, sharedPages);
         scheduler = new GuestScheduler(this, tracing);
-        processes = new ProcessTable(this, new GuestLauncher(real, shared, host::random));
+        processes =
+                new ProcessTable(this, new GuestLauncher(realSystem, sharedPages, host::random));
         signals = new SignalDelivery(this);
         futexes = new Futexes(scheduler);
-        mounts = new MountTable(real, hostFiles, command.installations());
+        mounts = new MountTable(realSystem, hostFiles, command.installations());
         files =
                 new GuestFileSystem(
-                        real,
+                        realSystem,
                         hostFiles,
                         mounts,
                         host.disk(),
                         clock::realtime,
-                        scheduler::recheck,
+                        scheduler::recheckBlockedCalls,
                         directory -> systemFiles().namesIn(directory));
         systemFiles = new SystemFiles(this, defaults);
         mappings = new DiskMappings(host.disk());
-        calls = new CallTable(this);
+        callTable = new CallTable(this);
     }
 
     /// Fails a call because of a feature that does not work, and reports it if its level says so.
@@ -73,8 +74,8 @@ final class Kernel {
     ErrnoException refuse(Feature feature) {
         Invariants.check(
                 feature.support().fails(), "only a feature that is listed as failing is refused");
-        if (feature.support().isReported() && refusals.add(feature.name())) {
-            host.refused(feature);
+        if (feature.support().isReported() && reportedFeatures.add(feature.name())) {
+            host.reportUnsupported(feature);
         }
         return new ErrnoException(feature.support().errno());
     }
@@ -87,8 +88,8 @@ final class Kernel {
     /// Refuses a call if one of its flags does not work.
     ///
     /// @return the flags
-    int require(Flag.Group group, int flags) {
-        var failing = group.failing(flags);
+    int requireSupportedFlags(Flag.Group group, int flags) {
+        var failing = group.firstFailingFlag(flags);
         if (failing.isPresent()) {
             throw refuse(failing.get());
         }
@@ -109,20 +110,20 @@ final class Kernel {
         processes.killAll(isSimulated);
 
         files.closeAll();
-        shared.close();
-        real.close();
+        sharedPages.close();
+        realSystem.close();
     }
 
     SimulatedHost host() {
         return host;
     }
 
-    RealSystem real() {
-        return real;
+    RealSystem realSystem() {
+        return realSystem;
     }
 
-    SharedPages shared() {
-        return shared;
+    SharedPages sharedPages() {
+        return sharedPages;
     }
 
     GuestClock clock() {
@@ -141,8 +142,8 @@ final class Kernel {
         return signals;
     }
 
-    SegfaultHandlers segfaults() {
-        return segfaults;
+    SegfaultHandlers segfaultHandlers() {
+        return segfaultHandlers;
     }
 
     Futexes futexes() {
@@ -165,11 +166,11 @@ final class Kernel {
         return mappings;
     }
 
-    UnixSocketNamespace unixNames() {
-        return unixNames;
+    UnixSocketNamespace unixSocketNamespace() {
+        return unixSocketNamespace;
     }
 
-    CallTable calls() {
-        return calls;
+    CallTable callTable() {
+        return callTable;
     }
 }

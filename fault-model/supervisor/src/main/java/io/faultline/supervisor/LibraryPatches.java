@@ -16,17 +16,17 @@ import java.util.Map;
 /// them. Both would otherwise act without a system call, out of the supervisor's sight.
 final class LibraryPatches {
     /// `std::random_device::_M_getval()`. It may ask the processor, which cannot be trapped.
-    private static final String RANDOM_DEVICE = "_ZNSt13random_device9_M_getvalEv";
+    private static final String RANDOM_DEVICE_SYMBOL = "_ZNSt13random_device9_M_getvalEv";
 
     /// Its calls are counted, so that a thread that polls under a mutex lets others run.
-    private static final String MUTEX_LOCK = "pthread_mutex_lock";
+    private static final String MUTEX_LOCK_SYMBOL = "pthread_mutex_lock";
 
     private static final int PROT_EXEC = 4;
 
     private final Kernel kernel;
 
     /// The symbols in installed libraries, which never change; looked up, never iterated.
-    private final Map<FileNode, List<ElfFile.Symbol>> locks = new HashMap<>();
+    private final Map<FileNode, List<ElfFile.Symbol>> mutexSymbolCache = new HashMap<>();
 
     LibraryPatches(Kernel kernel) {
         this.kernel = kernel;
@@ -35,19 +35,20 @@ final class LibraryPatches {
     /// @param address at which the file has just been mapped privately
     void apply(Tracee tracee, OpenFile file, MemoryCalls.Mapping mapping, long address) {
         if ((mapping.protection() & PROT_EXEC) != 0 && file.name().contains("/libstdc++")) {
-            for (var symbol : new ElfFile(file::readAt).symbols(RANDOM_DEVICE)) {
-                long at = symbol.offset() - mapping.offset();
+            for (var symbol : new ElfFile(file::readAt).symbols(RANDOM_DEVICE_SYMBOL)) {
+                long at = symbol.fileOffset() - mapping.offset();
                 if (at >= 0 && at < mapping.length()) {
-                    tracee.patch(address + at, Abi.INSTRUCTIONS.randomFunction());
+                    tracee.patch(address + at, Abi.INSTRUCTIONS.randomFunctionCode());
                 }
             }
         } else if (isFirstSegment(mapping)
                 && (file.mount() == Mount.INSTALLED || file.mount() == Mount.IMAGE)
                 && isThreadLibrary(file.name())) {
             for (var symbol :
-                    locks.computeIfAbsent(
-                            file.node(), _ -> new ElfFile(file::readAt).symbols(MUTEX_LOCK))) {
-                long counted = kernel.shared().counted(address + symbol.value());
+                    mutexSymbolCache.computeIfAbsent(
+                            file.node(),
+                            _ -> new ElfFile(file::readAt).symbols(MUTEX_LOCK_SYMBOL))) {
+                long counted = kernel.sharedPages().countingTrampoline(address + symbol.value());
                 tracee.patch(
                         address + symbol.valueAddress(),
                         Abi.struct(Long.BYTES).putLong(counted - address).array());

@@ -47,7 +47,7 @@ record LockCalls(Kernel kernel) {
     }
 
     long fcntl(InterceptedCall call, FcntlCommand command) {
-        var request = call.memory.struct(call.arg(2), FLOCK_SIZE);
+        var request = call.memory.readStruct(call.arg(2), FLOCK_SIZE);
         short type = request.getShort(0);
         boolean isQuery = command == FcntlCommand.F_GETLK || command == FcntlCommand.F_OFD_GETLK;
         ErrnoException.failIf(type < F_RDLCK || type > F_UNLCK, Errno.EINVAL);
@@ -72,7 +72,7 @@ record LockCalls(Kernel kernel) {
             call.memory.write(
                     call.arg(2),
                     file.node()
-                            .conflict(lock)
+                            .conflictingLock(lock)
                             .map(LockCalls::encode)
                             .orElse(request.putShort(0, F_UNLCK)));
             return 0;
@@ -119,28 +119,31 @@ record LockCalls(Kernel kernel) {
 
     private void unlock(FileNode file, FileNode.Lock range) {
         file.unlock(range);
-        kernel.scheduler().recheck();
+        kernel.scheduler().recheckBlockedCalls();
     }
 
     private long lock(InterceptedCall call, Request request, boolean waits) {
         call.awaitedLock = null;
-        if (request.file.conflict(request.lock).isEmpty()) {
+        if (request.file.conflictingLock(request.lock).isEmpty()) {
             request.file.lock(request.lock);
-            kernel.scheduler().recheck();
+            kernel.scheduler().recheckBlockedCalls();
             return 0;
         }
         ErrnoException.failIf(!waits, Errno.EAGAIN);
         ErrnoException.failIf(waitsFor(request, call.process, new HashSet<>()), Errno.EDEADLK);
         call.awaitedLock = request;
         return call.await(
-                () -> request.file.conflict(request.lock).isEmpty(),
+                () -> request.file.conflictingLock(request.lock).isEmpty(),
                 InterceptedCall.OnSignal.RESTART);
     }
 
     /// Whether a chain of blocked POSIX locks leads from a request to a process.
     private static boolean waitsFor(Request request, GuestProcess process, Set<GuestProcess> seen) {
         if (!(request.lock.owner() instanceof GuestProcess)
-                || !(request.file.conflict(request.lock).map(FileNode.Lock::owner).orElse(null)
+                || !(request.file
+                                .conflictingLock(request.lock)
+                                .map(FileNode.Lock::owner)
+                                .orElse(null)
                         instanceof GuestProcess holder)) {
             return false;
         }

@@ -10,12 +10,12 @@ import java.util.List;
 /// The simulated kernel's handlers for the system calls that describe the machine, such as `uname`,
 /// `sysinfo` and `getrandom`. For determinism, no result depends on the real machine.
 record MachineCalls(Kernel kernel) {
-    static final int PROCESSORS = 2;
-    static final long MEMORY = 4L << 30;
-    static final String RELEASE = "6.1.0";
+    static final int PROCESSOR_COUNT = 2;
+    static final long MEMORY_BYTES = 4L << 30;
+    static final String KERNEL_RELEASE = "6.1.0";
 
-    private static final int LONGEST_RANDOM = 1 << 20;
-    private static final int UTSNAME_FIELD = 65;
+    private static final int MAX_GETRANDOM_BYTES = 1 << 20;
+    private static final int UTSNAME_FIELD_SIZE = 65;
     private static final int SYSINFO_SIZE = 112;
     private static final int STATFS_SIZE = 120;
     private static final long XFS_SUPER_MAGIC = 0x5846_5342;
@@ -26,7 +26,7 @@ record MachineCalls(Kernel kernel) {
 
     long getrandom(InterceptedCall call) {
         ErrnoException.failIf((call.intArg(2) & ~GRND_FLAGS) != 0, Errno.EINVAL);
-        var bytes = kernel.randomBytes((int) Math.min(call.arg(1), LONGEST_RANDOM));
+        var bytes = kernel.randomBytes((int) Math.min(call.arg(1), MAX_GETRANDOM_BYTES));
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
     }
@@ -36,13 +36,13 @@ record MachineCalls(Kernel kernel) {
                 List.of(
                         "Linux",
                         kernel.host().name(),
-                        RELEASE,
+                        KERNEL_RELEASE,
                         "#1 SMP",
-                        Abi.ARCHITECTURE.names().machine(),
+                        Abi.ARCHITECTURE.names().unameMachine(),
                         "(none)");
-        var names = Abi.struct(fields.size() * UTSNAME_FIELD);
+        var names = Abi.struct(fields.size() * UTSNAME_FIELD_SIZE);
         for (int i = 0; i < fields.size(); i++) {
-            names.put(i * UTSNAME_FIELD, fields.get(i).getBytes(StandardCharsets.UTF_8));
+            names.put(i * UTSNAME_FIELD_SIZE, fields.get(i).getBytes(StandardCharsets.UTF_8));
         }
         call.memory.write(call.arg(0), names);
         return 0;
@@ -51,18 +51,19 @@ record MachineCalls(Kernel kernel) {
     long sysinfo(InterceptedCall call) {
         var info = Abi.struct(SYSINFO_SIZE).putLong(kernel.clock().monotonic() / GuestClock.SECOND);
         call.memory.write(
-                call.arg(0), info.putLong(32, MEMORY).putLong(40, MEMORY / 2).putInt(104, 1));
+                call.arg(0),
+                info.putLong(32, MEMORY_BYTES).putLong(40, MEMORY_BYTES / 2).putInt(104, 1));
         return 0;
     }
 
     long statfs(InterceptedCall call, boolean isInMemory) {
-        long free = isInMemory || kernel.host().disk().hasRoom() ? DISK_BLOCKS / 2 : 0;
+        long free = isInMemory || kernel.host().disk().hasFreeSpace() ? DISK_BLOCKS / 2 : 0;
         var info =
                 Abi.struct(STATFS_SIZE)
                         .putLong(isInMemory ? TMPFS_MAGIC : XFS_SUPER_MAGIC)
-                        .putLong(Abi.PAGE);
+                        .putLong(Abi.PAGE_SIZE);
         info.putLong(DISK_BLOCKS).putLong(free).putLong(free).putLong(DISK_BLOCKS).putLong(free);
-        call.memory.write(call.arg(1), info.putLong(0).putLong(NAME_MAX).putLong(Abi.PAGE));
+        call.memory.write(call.arg(1), info.putLong(0).putLong(NAME_MAX).putLong(Abi.PAGE_SIZE));
         return 0;
     }
 

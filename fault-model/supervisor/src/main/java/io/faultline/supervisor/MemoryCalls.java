@@ -28,13 +28,13 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
     private static final int MREMAP_DONTUNMAP = 4;
 
     /// How many real descriptors a guest keeps for mapped files.
-    private static final int KEPT_DESCRIPTORS = 64;
+    private static final int MAX_CACHED_DESCRIPTORS = 64;
 
     /// The arguments of `mmap(2)`, without the descriptor.
     record Mapping(long address, long length, long protection, long flags, long offset) {}
 
     long mmap(InterceptedCall call) {
-        int flags = kernel.require(Flag.Group.MAP, call.intArg(3));
+        int flags = kernel.requireSupportedFlags(Flag.Group.MAP, call.intArg(3));
         var mapping = new Mapping(call.arg(0), call.arg(1), call.arg(2), flags, call.arg(5));
         if (!Flag.MAP_ANONYMOUS.isIn(flags) && !Device.isZero(call.description(4))) {
             return map(call, call.description(4, OpenFile.class, Errno.ENODEV), mapping);
@@ -66,7 +66,8 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
                                 realDescriptor(call, file),
                                 mapping.offset));
         if (!Flag.MAP_SHARED.isIn(mapping.flags) || file.mount() == Mount.INSTALLED) {
-            call.process.memory.remove(address, AddressSpace.end(address, mapping.length));
+            call.process.memory.remove(
+                    address, AddressSpace.pageAlignedEnd(address, mapping.length));
             patches.apply(call.thread.tracee, file, mapping, address);
             return address;
         }
@@ -88,7 +89,7 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
             Object object,
             Optional<DiskMappings.Mapping> onDisk) {
         var process = call.process;
-        long end = AddressSpace.end(address, mapping.length);
+        long end = AddressSpace.pageAlignedEnd(address, mapping.length);
         if (!Flag.MAP_SHARED.isIn(mapping.flags)) {
             process.memory.remove(address, end);
             return;
@@ -102,10 +103,10 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
 
     /// Makes the real process open a file that the supervisor holds open for it.
     private long realDescriptor(InterceptedCall call, OpenFile file) {
-        var mapped = call.process.mapped;
+        var mapped = call.process.mappedFileDescriptors;
         var tracee = call.thread.tracee;
         if (!mapped.containsKey(file)) {
-            if (mapped.size() == KEPT_DESCRIPTORS) {
+            if (mapped.size() == MAX_CACHED_DESCRIPTORS) {
                 tracee.execute(SystemCall.CLOSE_RANGE, GuestLauncher.FIRST_FREE_DESCRIPTOR, -1, 0);
                 mapped.clear();
             }
@@ -116,7 +117,7 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
                             tracee.execute(
                                     SystemCall.OPENAT,
                                     RealSystem.AT_FDCWD,
-                                    kernel.shared().path(file.pathForChildren()),
+                                    kernel.sharedPages().storePath(file.pathForChildren()),
                                     flags)));
         }
         return mapped.get(file);
@@ -124,13 +125,13 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
 
     long munmap(InterceptedCall call) {
         ErrnoException.check(call.executeUnchanged());
-        call.process.memory.remove(call.arg(0), end(call));
+        call.process.memory.remove(call.arg(0), rangeEnd(call));
         return 0;
     }
 
     /// The end of the range in the first two arguments.
-    private static long end(InterceptedCall call) {
-        return AddressSpace.end(call.arg(0), call.arg(1));
+    private static long rangeEnd(InterceptedCall call) {
+        return AddressSpace.pageAlignedEnd(call.arg(0), call.arg(1));
     }
 
     long mprotect(InterceptedCall call) {
@@ -138,9 +139,9 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
         if (call.hasFlag(2, PROT_WRITE)) { // Even a call that fails may have changed a part.
             call.process
                     .memory
-                    .overlapping(call.arg(0), end(call))
-                    .forEach(
-                            region -> region.onDisk().ifPresent(DiskMappings.Mapping::allowStores));
+                    .overlapping(call.arg(0), rangeEnd(call))
+                    .forEach(region ->
+                            region.diskMapping().ifPresent(DiskMappings.Mapping::allowStores));
         }
         return result;
     }
@@ -148,30 +149,30 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
     long mremap(InterceptedCall call) {
         var memory = call.process.memory;
         long address = ErrnoException.check(call.executeUnchanged());
-        long end = AddressSpace.end(address, call.arg(2));
+        long end = AddressSpace.pageAlignedEnd(address, call.arg(2));
         var moved =
-                memory.at(call.arg(0))
+                memory.regionAt(call.arg(0))
                         .map(old -> {
                             long offset = old.offset() + call.arg(0) - old.start();
                             var onDisk =
-                                    old.onDisk()
+                                    old.diskMapping()
                                             .map(it ->
                                                     kernel.mappings()
                                                             .create(
                                                                     it.file(),
                                                                     offset,
                                                                     end - address));
-                            if (old.onDisk()
+                            if (old.diskMapping()
                                     .filter(DiskMappings.Mapping::allowsStores)
                                     .isPresent()) {
                                 onDisk.orElseThrow().allowStores();
                             }
-                            old.onDisk().ifPresent(it -> call.hold(it.file()));
+                            old.diskMapping().ifPresent(it -> call.hold(it.file()));
                             return new AddressSpace.Region(
                                     address, end, old.object(), offset, onDisk);
                         });
         if (!call.hasFlag(3, MREMAP_DONTUNMAP)) {
-            memory.remove(call.arg(0), end(call));
+            memory.remove(call.arg(0), rangeEnd(call));
         }
         moved.ifPresentOrElse(memory::add, () -> memory.remove(address, end));
         return address;
@@ -182,14 +183,14 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
         ErrnoException.failIf(call.hasFlag(2, MS_SYNC) && call.hasFlag(2, MS_ASYNC), Errno.EINVAL);
         requireMapped(call, call.arg(2) & ~MS_SYNC);
         var regions =
-                call.process.memory.overlapping(call.arg(0), end(call)).stream()
-                        .filter(it -> it.onDisk().isPresent())
-                        .map(it -> it.within(call.arg(0), end(call)))
+                call.process.memory.overlapping(call.arg(0), rangeEnd(call)).stream()
+                        .filter(it -> it.diskMapping().isPresent())
+                        .map(it -> it.clippedTo(call.arg(0), rangeEnd(call)))
                         .toList();
         if (regions.isEmpty() || !call.hasFlag(2, MS_SYNC)) {
             return 0;
         }
-        regions.forEach(it -> call.hold(it.onDisk().orElseThrow().file()));
+        regions.forEach(it -> call.hold(it.diskMapping().orElseThrow().file()));
         return kernel.scheduler()
                 .awaitDisk(
                         call,
@@ -199,7 +200,7 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
 
     private static void sync(Iterator<AddressSpace.Region> regions, IntConsumer done) {
         var region = regions.next();
-        var file = region.onDisk().orElseThrow().file();
+        var file = region.diskMapping().orElseThrow().file();
         file.sync(
                 Disk.SyncMode.DATA,
                 region.offset(),
@@ -222,15 +223,15 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
     /// The real answer depends on the machine's page cache, so every page counts as resident.
     long mincore(InterceptedCall call) {
         requireMapped(call, 0);
-        var resident = new byte[Math.toIntExact(Math.ceilDiv(call.arg(1), Abi.PAGE))];
+        var resident = new byte[Math.toIntExact(Math.ceilDiv(call.arg(1), Abi.PAGE_SIZE))];
         Arrays.fill(resident, (byte) 1);
         call.memory.write(call.arg(2), resident);
         return 0;
     }
 
     long memfdCreate(InterceptedCall call) {
-        int flags = kernel.require(Flag.Group.MEMORY_FILE, call.intArg(1));
+        int flags = kernel.requireSupportedFlags(Flag.Group.MEMORY_FILE, call.intArg(1));
         return call.process.descriptors.add(
-                kernel.files().anonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
+                kernel.files().openAnonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
     }
 }

@@ -27,27 +27,27 @@ import java.util.Optional;
 record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     /// The offsets in `struct msghdr`, and its size.
-    private static final int NAME_LENGTH = 8;
+    private static final int NAME_LENGTH_OFFSET = 8;
 
-    private static final int VECTOR = 16;
-    private static final int VECTOR_LENGTH = 24;
-    private static final int CONTROL = 32;
-    private static final int CONTROL_LENGTH = 40;
-    private static final int FLAGS = 48;
+    private static final int IOV_OFFSET = 16;
+    private static final int IOV_LENGTH_OFFSET = 24;
+    private static final int CONTROL_OFFSET = 32;
+    private static final int CONTROL_LENGTH_OFFSET = 40;
+    private static final int FLAGS_OFFSET = 48;
     private static final int HEADER_SIZE = 56;
 
     /// The size of `struct cmsghdr`.
-    private static final int CONTROL_HEADER = 16;
+    private static final int CONTROL_HEADER_SIZE = 16;
 
     private static final int SCM_RIGHTS = 1;
     private static final int IPV6_PKTINFO = 50;
-    private static final int LONGEST_CONTROL = 4096;
+    private static final int MAX_CONTROL_BYTES = 4096;
     private static final int MSG_CTRUNC = 0x8;
 
     long recvfrom(InterceptedCall call) {
         long result =
                 transfers.read(
-                        call, GuestBuffers.single(call), receivingFlags(call, call.intArg(3)));
+                        call, GuestBuffers.single(call), checkReceiveFlags(call, call.intArg(3)));
         storeSender(call, result, call.arg(4), call.arg(5));
         return result;
     }
@@ -58,18 +58,20 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     /// Receives only the first message, as with `MSG_WAITFORONE`.
     long recvmmsg(InterceptedCall call) {
-        return single(call, receiveMessage(call, call.intArg(3)));
+        return singleMessageResult(call, receiveMessage(call, call.intArg(3)));
     }
 
     private long receiveMessage(InterceptedCall call, int flags) {
         long address = call.arg(1);
-        var header = call.memory.struct(address, HEADER_SIZE);
-        var socket = NetworkCalls.anySocket(call);
+        var header = call.memory.readStruct(address, HEADER_SIZE);
+        var socket = NetworkCalls.socketArgument(call);
         var buffers = buffers(call, header);
-        long result = transfers.receive(call, buffers, receivingFlags(call, flags));
+        long result = transfers.receive(call, buffers, checkReceiveFlags(call, flags));
         if (result >= 0) {
             var control =
-                    Abi.struct(Math.clamp(header.getLong(CONTROL_LENGTH), 0, LONGEST_CONTROL));
+                    Abi.struct(
+                            Math.clamp(
+                                    header.getLong(CONTROL_LENGTH_OFFSET), 0, MAX_CONTROL_BYTES));
             boolean isWhole =
                     switch (socket) {
                         case UnixSocket unix ->
@@ -81,33 +83,34 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                         case InetSocket inet -> putPacketInfo(control, inet);
                         case NetlinkSocket _ -> true;
                     };
-            call.memory.write(header.getLong(CONTROL), control.array(), 0, control.position());
-            call.memory.writeLongs(address + CONTROL_LENGTH, control.position());
+            call.memory.write(
+                    header.getLong(CONTROL_OFFSET), control.array(), 0, control.position());
+            call.memory.writeLongs(address + CONTROL_LENGTH_OFFSET, control.position());
             call.memory.writeInt(
-                    address + FLAGS,
+                    address + FLAGS_OFFSET,
                     (isWhole ? 0 : MSG_CTRUNC)
                             | (socket.messageLength() > buffers.length() ? Flag.MSG_TRUNC.bit() : 0)
                             | flags & Flag.MSG_CMSG_CLOEXEC.bit());
         }
-        storeSender(call, result, header.getLong(0), address + NAME_LENGTH);
+        storeSender(call, result, header.getLong(0), address + NAME_LENGTH_OFFSET);
         return result;
     }
 
-    private int receivingFlags(InterceptedCall call, int flags) {
-        NetworkCalls.anySocket(call);
+    private int checkReceiveFlags(InterceptedCall call, int flags) {
+        NetworkCalls.socketArgument(call);
         if (Flag.MSG_OOB.isIn(flags)) {
             throw kernel.refuse(Facility.URGENT_DATA);
         }
         ErrnoException.failIf(Flag.MSG_ERRQUEUE.isIn(flags), Errno.EAGAIN);
-        return kernel.require(Flag.Group.MESSAGE, flags);
+        return kernel.requireSupportedFlags(Flag.Group.MESSAGE, flags);
     }
 
     /// Appends a control message.
     ///
     /// @return whether it fits
-    private static boolean put(
+    private static boolean putControlMessage(
             ByteBuffer control, SocketOption.Level level, int type, ByteBuffer data) {
-        int length = CONTROL_HEADER + data.capacity();
+        int length = CONTROL_HEADER_SIZE + data.capacity();
         if (length > control.remaining()) {
             return false;
         }
@@ -123,7 +126,9 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
             boolean closesOnExec) {
         int count =
                 Math.clamp(
-                        (control.remaining() - CONTROL_HEADER) / Integer.BYTES, 0, rights.size());
+                        (control.remaining() - CONTROL_HEADER_SIZE) / Integer.BYTES,
+                        0,
+                        rights.size());
         try {
             if (count > 0) {
                 call.process.descriptors.requireFree(count);
@@ -131,7 +136,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                 rights.subList(0, count)
                         .forEach(it ->
                                 numbers.putInt(call.process.descriptors.add(it, 0, closesOnExec)));
-                put(control, SocketOption.Level.SOCKET, SCM_RIGHTS, numbers);
+                putControlMessage(control, SocketOption.Level.SOCKET, SCM_RIGHTS, numbers);
             }
             return count == rights.size();
         } catch (ErrnoException _) {
@@ -146,14 +151,15 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
             return true;
         }
         var receiver =
-                NetworkInterface.towards(udp.sender().host(), kernel.host().sockets().address());
+                NetworkInterface.forPeer(
+                        udp.lastSender().host(), kernel.host().sockets().address());
         int address =
                 Integer.reverseBytes(
-                        socket.local().host() == Address.ANY
+                        socket.localAddress().host() == Address.ANY
                                 ? receiver.address()
-                                : socket.local().host());
+                                : socket.localAddress().host());
         return (socket.option(SocketOption.IPV6_RECVPKTINFO) == 0
-                        || put(
+                        || putControlMessage(
                                 control,
                                 SocketOption.Level.IPV6,
                                 IPV6_PKTINFO,
@@ -163,7 +169,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                                         .putInt(address)
                                         .putInt(receiver.index())))
                 && (socket.option(SocketOption.IP_PKTINFO) == 0
-                        || put(
+                        || putControlMessage(
                                 control,
                                 SocketOption.Level.IP,
                                 SocketOption.IP_PKTINFO.option,
@@ -178,18 +184,18 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     }
 
     private static void storeSender(InterceptedCall call, long result, long name, long nameLength) {
-        var sender = NetworkCalls.anySocket(call);
+        var sender = NetworkCalls.socketArgument(call);
         if (result >= 0) {
-            SocketAddresses.store(
+            SocketAddresses.writeTruncated(
                     call,
                     name,
                     nameLength,
                     switch (sender) {
                         case InetSocket inet when inet.calls() instanceof UdpCalls udp ->
-                                SocketAddresses.inet(inet, udp.sender());
-                        case UnixSocket unix when !unix.sender().isEmpty() ->
-                                SocketAddresses.unix(unix.sender());
-                        case NetlinkSocket _ -> SocketAddresses.netlink(0);
+                                SocketAddresses.encodeInet(inet, udp.lastSender());
+                        case UnixSocket unix when !unix.lastSenderName().isEmpty() ->
+                                SocketAddresses.encodeUnix(unix.lastSenderName());
+                        case NetlinkSocket _ -> SocketAddresses.encodeNetlink(0);
                         default -> new byte[0];
                     });
         }
@@ -205,11 +211,11 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     /// Sends only the first message, as Linux may.
     long sendmmsg(InterceptedCall call) {
-        return single(call, sendMessage(call, call.intArg(3)));
+        return singleMessageResult(call, sendMessage(call, call.intArg(3)));
     }
 
     /// The result of a call for several messages that has transferred one.
-    private static long single(InterceptedCall call, long length) {
+    private static long singleMessageResult(InterceptedCall call, long length) {
         if (length < 0) {
             return length;
         }
@@ -218,33 +224,39 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     }
 
     private long sendMessage(InterceptedCall call, int flags) {
-        var header = call.memory.struct(call.arg(1), HEADER_SIZE);
-        var rights = call.progress == 0 ? rights(call, header) : List.<OpenFileDescription>of();
+        var header = call.memory.readStruct(call.arg(1), HEADER_SIZE);
+        var rights =
+                call.bytesTransferred == 0
+                        ? passedDescriptions(call, header)
+                        : List.<OpenFileDescription>of();
         var unix =
-                Optional.of(NetworkCalls.anySocket(call))
+                Optional.of(NetworkCalls.socketArgument(call))
                         .filter(UnixSocket.class::isInstance)
                         .map(UnixSocket.class::cast);
         ErrnoException.failIf(unix.isEmpty() && !rights.isEmpty(), Errno.EINVAL);
-        unix.ifPresent(it -> it.attach(rights));
+        unix.ifPresent(it -> it.attachRights(rights));
         try {
             return send(
                     call,
                     buffers(call, header),
                     flags,
                     header.getLong(0),
-                    header.getInt(NAME_LENGTH));
+                    header.getInt(NAME_LENGTH_OFFSET));
         } finally {
-            unix.ifPresent(it -> it.attach(List.of()));
+            unix.ifPresent(it -> it.attachRights(List.of()));
         }
     }
 
-    private List<OpenFileDescription> rights(InterceptedCall call, ByteBuffer header) {
+    private List<OpenFileDescription> passedDescriptions(InterceptedCall call, ByteBuffer header) {
         var rights = new ArrayList<OpenFileDescription>();
-        for (long at = 0; at + CONTROL_HEADER <= header.getLong(CONTROL_LENGTH); ) {
-            var control = call.memory.struct(header.getLong(CONTROL) + at, CONTROL_HEADER);
+        for (long at = 0; at + CONTROL_HEADER_SIZE <= header.getLong(CONTROL_LENGTH_OFFSET); ) {
+            var control =
+                    call.memory.readStruct(
+                            header.getLong(CONTROL_OFFSET) + at, CONTROL_HEADER_SIZE);
             long length = control.getLong();
             ErrnoException.failIf(
-                    length < CONTROL_HEADER || at + length > header.getLong(CONTROL_LENGTH),
+                    length < CONTROL_HEADER_SIZE
+                            || at + length > header.getLong(CONTROL_LENGTH_OFFSET),
                     Errno.EINVAL);
             int kind = SocketOption.key(control.getInt(), control.getInt());
             boolean isRights =
@@ -255,12 +267,12 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                     && kind != SocketOption.key(SocketOption.Level.IPV6.number, IPV6_PKTINFO)) {
                 throw kernel.refuse(Facility.CONTROL_MESSAGES);
             }
-            for (long number = CONTROL_HEADER;
+            for (long number = CONTROL_HEADER_SIZE;
                     isRights && number + Integer.BYTES <= length;
                     number += Integer.BYTES) {
                 rights.add(
                         call.process.descriptors.get(
-                                call.memory.readInt(header.getLong(CONTROL) + at + number)));
+                                call.memory.readInt(header.getLong(CONTROL_OFFSET) + at + number)));
             }
             at += aligned((int) length);
         }
@@ -269,8 +281,8 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     private long send(
             InterceptedCall call, GuestBuffers buffers, int flags, long name, int nameLength) {
-        kernel.require(Flag.Group.MESSAGE, flags);
-        return switch (NetworkCalls.anySocket(call)) {
+        kernel.requireSupportedFlags(Flag.Group.MESSAGE, flags);
+        return switch (NetworkCalls.socketArgument(call)) {
             case GuestSocket socket when Flag.MSG_OOB.isIn(flags) ->
                     sendUrgent(call, socket, buffers, flags);
             case InetSocket socket when name != 0 && socket.calls() instanceof UdpCalls udp ->
@@ -278,13 +290,13 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                             buffers.gather(0, buffers.length()),
                             0,
                             buffers.length(),
-                            SocketAddresses.load(call, socket, name, Errno.ENETUNREACH));
+                            SocketAddresses.readInetAddress(call, socket, name, Errno.ENETUNREACH));
             case UnixSocket socket when name != 0 && socket.socketType() == SocketType.DATAGRAM -> {
                 var receiver =
-                        kernel.unixNames()
+                        kernel.unixSocketNamespace()
                                 .find(
                                         call.process,
-                                        SocketAddresses.unixName(call, name, nameLength));
+                                        SocketAddresses.readUnixName(call, name, nameLength));
                 boolean waits =
                         socket.isBlocking()
                                 && !Flag.MSG_DONTWAIT.isIn(flags)
@@ -294,7 +306,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
                         ? TransferCalls.await(
                                 call,
                                 socket,
-                                OpenFileDescription.OUT,
+                                OpenFileDescription.POLLOUT,
                                 () -> socket.fits(buffers.length(), receiver),
                                 -Errno.EAGAIN)
                         : socket.send(buffers.gather(0, buffers.length()), receiver);
@@ -311,23 +323,26 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         }
         var data = buffers.gather(0, buffers.length());
         try {
-            while (call.progress < data.length) {
-                call.progress +=
-                        call.progress < data.length - 1
+            while (call.bytesTransferred < data.length) {
+                call.bytesTransferred +=
+                        call.bytesTransferred < data.length - 1
                                 ? inet.write(
-                                        Arrays.copyOfRange(data, call.progress, data.length - 1))
+                                        Arrays.copyOfRange(
+                                                data, call.bytesTransferred, data.length - 1))
                                 : (int)
                                         ErrnoException.check(
-                                                inet.tcp().writeUrgent(data[call.progress]));
+                                                inet.tcp()
+                                                        .writeUrgent(data[call.bytesTransferred]));
             }
-            return call.progress;
+            return call.bytesTransferred;
         } catch (ErrnoException e) {
-            return transfers.failOrBlock(call, socket, OpenFileDescription.OUT, flags, e.errno());
+            return transfers.failOrBlock(
+                    call, socket, OpenFileDescription.POLLOUT, flags, e.errno());
         }
     }
 
     private static GuestBuffers buffers(InterceptedCall call, ByteBuffer header) {
         return GuestBuffers.vector(
-                call.memory, header.getLong(VECTOR), header.getLong(VECTOR_LENGTH));
+                call.memory, header.getLong(IOV_OFFSET), header.getLong(IOV_LENGTH_OFFSET));
     }
 }

@@ -27,36 +27,38 @@ record MultiplexingCalls(Kernel kernel) {
     private static final int EPOLL_CTL_MOD = 3;
 
     /// The events of the three sets of `select`.
-    private static final List<Integer> SELECTED =
+    private static final List<Integer> SELECT_SET_EVENTS =
             List.of(
-                    OpenFileDescription.IN | OpenFileDescription.HANGUP | OpenFileDescription.ERROR,
-                    OpenFileDescription.OUT | OpenFileDescription.ERROR,
+                    OpenFileDescription.POLLIN
+                            | OpenFileDescription.POLLHUP
+                            | OpenFileDescription.POLLERR,
+                    OpenFileDescription.POLLOUT | OpenFileDescription.POLLERR,
                     POLLPRI);
 
     /// @param description null if the descriptor is not open
     private record Interest(int index, OpenFileDescription description, int events) {
-        int ready() {
+        int readyEvents() {
             return description == null ? POLLNVAL : description.poll(events) & events;
         }
     }
 
-    private static long millis(int timeout) {
+    private static long timeoutNanos(int timeout) {
         return timeout < 0 ? InterceptedCall.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeout);
     }
 
     long poll(InterceptedCall call) {
-        return pollAll(call.timeout(millis(call.intArg(2))));
+        return pollAll(call.withTimeout(timeoutNanos(call.intArg(2))));
     }
 
     long ppoll(InterceptedCall call) {
-        call.useMask(call.arg(3));
-        return pollAll(call.timeout(call.timespec(call.arg(2))));
+        call.useSignalMask(call.arg(3));
+        return pollAll(call.withTimeout(call.readTimespec(call.arg(2))));
     }
 
     private static long pollAll(InterceptedCall call) {
         ErrnoException.failIf(
                 call.arg(1) < 0 || call.arg(1) > call.process.descriptors.limit(), Errno.EINVAL);
-        var entries = call.memory.struct(call.arg(0), call.intArg(1) * POLLFD_SIZE);
+        var entries = call.memory.readStruct(call.arg(0), call.intArg(1) * POLLFD_SIZE);
         var interests = new ArrayList<Interest>();
         for (int at = 0; at < entries.limit(); at += POLLFD_SIZE) {
             entries.putShort(at + 6, (short) 0);
@@ -66,12 +68,15 @@ record MultiplexingCalls(Kernel kernel) {
                                 at,
                                 call.process.descriptors.find(entries.getInt(at)),
                                 entries.getChar(at + 4)
-                                        | OpenFileDescription.ERROR
-                                        | OpenFileDescription.HANGUP));
+                                        | OpenFileDescription.POLLERR
+                                        | OpenFileDescription.POLLHUP));
             }
         }
         long result =
-                await(call, interests, it -> entries.putShort(it.index + 6, (short) it.ready()));
+                await(
+                        call,
+                        interests,
+                        it -> entries.putShort(it.index + 6, (short) it.readyEvents()));
         if (result != InterceptedCall.BLOCKED) {
             call.memory.write(call.arg(0), entries);
         }
@@ -81,7 +86,7 @@ record MultiplexingCalls(Kernel kernel) {
     /// @return how many are ready
     private static long await(
             InterceptedCall call, List<Interest> interests, Consumer<Interest> report) {
-        var ready = interests.stream().filter(it -> it.ready() != 0).toList();
+        var ready = interests.stream().filter(it -> it.readyEvents() != 0).toList();
         ready.forEach(report);
         if (ready.isEmpty() && !call.hasExpired()) {
             interests.forEach(it -> call.hold(it.description));
@@ -93,7 +98,7 @@ record MultiplexingCalls(Kernel kernel) {
 
     private static boolean isAnyReady(List<Interest> interests) {
         for (var interest : interests) {
-            if (interest.ready() != 0) {
+            if (interest.readyEvents() != 0) {
                 return true;
             }
         }
@@ -101,15 +106,15 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     long select(InterceptedCall call) {
-        call.timeout(call.timeval(call.arg(4)));
+        call.withTimeout(call.readTimeval(call.arg(4)));
         return selectAll(
                 call,
                 () -> call.writeTimeval(call.arg(4), kernel.clock().remaining(call.deadline)));
     }
 
     long pselect(InterceptedCall call) {
-        call.useMask(call.arg(5) == 0 ? 0 : call.memory.readLong(call.arg(5)));
-        call.timeout(call.timespec(call.arg(4)));
+        call.useSignalMask(call.arg(5) == 0 ? 0 : call.memory.readLong(call.arg(5)));
+        call.withTimeout(call.readTimespec(call.arg(4)));
         return selectAll(
                 call,
                 () -> call.writeTimespec(call.arg(4), kernel.clock().remaining(call.deadline)));
@@ -129,7 +134,7 @@ record MultiplexingCalls(Kernel kernel) {
                         * Long.BYTES;
         int bits = size * Byte.SIZE;
         var interests = new ArrayList<Interest>();
-        for (int set = 0; set < SELECTED.size(); set++) {
+        for (int set = 0; set < SELECT_SET_EVENTS.size(); set++) {
             var wanted =
                     call.arg(set + 1) == 0
                             ? new BitSet()
@@ -139,14 +144,14 @@ record MultiplexingCalls(Kernel kernel) {
                         new Interest(
                                 set * bits + number,
                                 call.process.descriptors.get(number),
-                                SELECTED.get(set)));
+                                SELECT_SET_EVENTS.get(set)));
             }
         }
         var ready = new BitSet();
-        call.whenInterrupted = storeRemaining;
+        call.onInterrupt = storeRemaining;
         long result = await(call, interests, it -> ready.set(it.index));
         if (result != InterceptedCall.BLOCKED) {
-            for (int set = 0; set < SELECTED.size(); set++) {
+            for (int set = 0; set < SELECT_SET_EVENTS.size(); set++) {
                 call.memory.write(
                         call.arg(set + 1),
                         Arrays.copyOf(ready.get(set * bits, (set + 1) * bits).toByteArray(), size));
@@ -158,39 +163,42 @@ record MultiplexingCalls(Kernel kernel) {
 
     long epollCreate(InterceptedCall call, long flags) {
         ErrnoException.failIf(((int) flags & ~OpenFlags.CLOSE_ON_EXEC) != 0, Errno.EINVAL);
-        return call.process.descriptors.add(new Epoll(kernel.scheduler()::recheck), flags);
+        return call.process.descriptors.add(
+                new Epoll(kernel.scheduler()::recheckBlockedCalls), flags);
     }
 
     long epollCtl(InterceptedCall call) {
         var epoll = call.description(0, Epoll.class, Errno.EINVAL);
         switch (call.intArg(1)) {
-            case EPOLL_CTL_ADD -> epoll.add(call.intArg(2), call.description(2), event(call));
-            case EPOLL_CTL_MOD -> epoll.modify(call.intArg(2), call.description(2), event(call));
+            case EPOLL_CTL_ADD ->
+                    epoll.add(call.intArg(2), call.description(2), eventArgument(call));
+            case EPOLL_CTL_MOD ->
+                    epoll.modify(call.intArg(2), call.description(2), eventArgument(call));
             case EPOLL_CTL_DEL -> epoll.remove(call.intArg(2), call.description(2));
             default -> throw new ErrnoException(Errno.EINVAL);
         }
         return 0;
     }
 
-    private Epoll.Event event(InterceptedCall call) {
-        var event = call.memory.struct(call.arg(3), Abi.EPOLL_EVENT_SIZE);
+    private Epoll.Event eventArgument(InterceptedCall call) {
+        var event = call.memory.readStruct(call.arg(3), Abi.EPOLL_EVENT_SIZE);
         return new Epoll.Event(
-                kernel.require(Flag.Group.EPOLL, event.getInt(0)),
+                kernel.requireSupportedFlags(Flag.Group.EPOLL, event.getInt(0)),
                 event.getLong(Abi.EPOLL_DATA_OFFSET));
     }
 
     long epollWait(InterceptedCall call, long mask) {
-        return epollWait(call, mask, millis(call.intArg(3)));
+        return epollWait(call, mask, timeoutNanos(call.intArg(3)));
     }
 
     long epollWait(InterceptedCall call, long mask, long timeout) {
         var epoll = call.description(0, Epoll.class, Errno.EINVAL);
         ErrnoException.failIf(call.intArg(2) <= 0, Errno.EINVAL);
-        var events = epoll.take(call.intArg(2));
+        var events = epoll.takeEvents(call.intArg(2));
         if (events.isEmpty()) {
-            call.useMask(mask);
-            return call.timeout(timeout)
-                    .await(() -> epoll.ready() != 0, InterceptedCall.OnSignal.FAIL, 0);
+            call.useSignalMask(mask);
+            return call.withTimeout(timeout)
+                    .await(() -> epoll.readyEvents() != 0, InterceptedCall.OnSignal.FAIL, 0);
         }
         var array = Abi.struct(events.size() * Abi.EPOLL_EVENT_SIZE);
         for (int i = 0; i < events.size(); i++) {

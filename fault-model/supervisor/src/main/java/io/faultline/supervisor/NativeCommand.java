@@ -60,7 +60,7 @@ public record NativeCommand(
 
     /// Another command in the same environment, which also finds the programs that are installed
     /// beside this one.
-    NativeCommand beside(List<String> other) {
+    NativeCommand sideCommand(List<String> other) {
         var variables = new TreeMap<>(environment);
         variables.putIfAbsent(
                 "PATH", Path.of(arguments.getFirst()).getParent() + ":" + SYSTEM_PATH);
@@ -68,7 +68,7 @@ public record NativeCommand(
     }
 
     /// The paths at which its executable may be, as for `execvp(3)`.
-    public List<String> candidates() {
+    public List<String> executableCandidates() {
         var name = arguments.getFirst();
         return name.contains("/")
                 ? List.of(name)
@@ -78,7 +78,7 @@ public record NativeCommand(
     }
 
     /// All variables as `NAME=value`, with the defaults of a container.
-    List<String> variables() {
+    List<String> environmentEntries() {
         var all = new TreeMap<>(Abi.ARCHITECTURE.environment());
         all.putAll(Map.of("PATH", SYSTEM_PATH, "HOME", "/", "TZ", "UTC"));
         all.putAll(environment);

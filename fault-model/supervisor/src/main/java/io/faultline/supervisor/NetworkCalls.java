@@ -26,7 +26,7 @@ record NetworkCalls(Kernel kernel) {
     private static final int NETLINK_ROUTE = 0;
 
     /// The socket in the first argument.
-    static GuestSocket anySocket(InterceptedCall call) {
+    static GuestSocket socketArgument(InterceptedCall call) {
         return call.description(0, GuestSocket.class, Errno.ENOTSOCK);
     }
 
@@ -42,7 +42,7 @@ record NetworkCalls(Kernel kernel) {
                                     inetCalls(call, type),
                                     family == AddressFamily.AF_INET6,
                                     flags,
-                                    kernel.scheduler()::recheck);
+                                    kernel.scheduler()::recheckBlockedCalls);
                     case AF_NETLINK -> {
                         if (call.intArg(2) != NETLINK_ROUTE) {
                             throw kernel.refuse(Facility.OTHER_NETLINK_FAMILIES);
@@ -52,9 +52,10 @@ record NetworkCalls(Kernel kernel) {
                                 call.process.id,
                                 flags,
                                 () -> kernel.refuse(Facility.OTHER_NETLINK_REQUESTS).errno(),
-                                kernel.scheduler()::recheck);
+                                kernel.scheduler()::recheckBlockedCalls);
                     }
-                    case AF_UNIX -> new UnixSocket(type, flags, kernel.scheduler()::recheck);
+                    case AF_UNIX ->
+                            new UnixSocket(type, flags, kernel.scheduler()::recheckBlockedCalls);
                     case AF_PACKET -> throw kernel.refuse(family);
                 };
         return call.process.descriptors.add(socket, call.arg(1));
@@ -76,7 +77,7 @@ record NetworkCalls(Kernel kernel) {
                         && protocol != IPPROTO_MPTCP) {
             throw kernel.refuse(Facility.OTHER_IP_PROTOCOLS);
         }
-        call.process.observer.openedSocket();
+        call.process.observer.onSocketOpened();
         return kernel.host().sockets().tcp();
     }
 
@@ -90,21 +91,22 @@ record NetworkCalls(Kernel kernel) {
                         SocketType.of(flags),
                         flags & OpenFlags.NON_BLOCKING,
                         call.process.id,
-                        kernel.scheduler()::recheck),
+                        kernel.scheduler()::recheckBlockedCalls),
                 flags);
     }
 
     long bind(InterceptedCall call) {
-        return switch (anySocket(call)) {
+        return switch (socketArgument(call)) {
             case InetSocket socket ->
                     socket.bind(
-                            SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
+                            SocketAddresses.readInetAddress(
+                                    call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
             case UnixSocket socket -> {
-                kernel.unixNames()
+                kernel.unixSocketNamespace()
                         .bind(
                                 call.process,
                                 socket,
-                                SocketAddresses.unixName(call, call.arg(1), call.intArg(2)));
+                                SocketAddresses.readUnixName(call, call.arg(1), call.intArg(2)));
                 yield 0;
             }
             case NetlinkSocket _ ->
@@ -113,7 +115,7 @@ record NetworkCalls(Kernel kernel) {
     }
 
     long listen(InterceptedCall call) {
-        switch (anySocket(call)) {
+        switch (socketArgument(call)) {
             case InetSocket socket -> socket.listen(call.intArg(1));
             case UnixSocket socket -> socket.listen(call.intArg(1), call.process.id);
             case NetlinkSocket _ -> throw new ErrnoException(Errno.EOPNOTSUPP);
@@ -122,38 +124,43 @@ record NetworkCalls(Kernel kernel) {
     }
 
     long accept(InterceptedCall call, int flags) {
-        var listener = anySocket(call);
+        var listener = socketArgument(call);
         int nonBlocking = DescriptorCalls.creationFlags(flags) & OpenFlags.NON_BLOCKING;
         call.process.descriptors.requireFree(1);
-        if (listener.isListening() && listener.isBlocking() && listener.ready() == 0) {
+        if (listener.isListening() && listener.isBlocking() && listener.readyEvents() == 0) {
             return TransferCalls.await(
                     call,
                     listener,
-                    OpenFileDescription.IN,
-                    () -> listener.ready() != 0 || !listener.isListening(),
+                    OpenFileDescription.POLLIN,
+                    () -> listener.readyEvents() != 0 || !listener.isListening(),
                     -Errno.EAGAIN);
         }
         switch (listener) {
             case InetSocket inet -> {
                 var socket = inet.accept(nonBlocking);
-                return accepted(
-                        call, socket, SocketAddresses.inet(socket, socket.calls().remote()), flags);
+                return finishAccept(
+                        call,
+                        socket,
+                        SocketAddresses.encodeInet(socket, socket.calls().remoteAddress()),
+                        flags);
             }
             case UnixSocket unix -> {
                 var socket = unix.accept(nonBlocking);
-                return accepted(call, socket, SocketAddresses.unix(socket.peerName()), flags);
+                return finishAccept(
+                        call, socket, SocketAddresses.encodeUnix(socket.peerName()), flags);
             }
             case NetlinkSocket _ -> throw new ErrnoException(Errno.EOPNOTSUPP);
         }
     }
 
-    private static long accepted(InterceptedCall call, GuestSocket socket, byte[] peer, int flags) {
-        SocketAddresses.store(call, call.arg(1), call.arg(2), peer);
+    private static long finishAccept(
+            InterceptedCall call, GuestSocket socket, byte[] peer, int flags) {
+        SocketAddresses.writeTruncated(call, call.arg(1), call.arg(2), peer);
         return call.process.descriptors.add(socket, flags);
     }
 
     long connect(InterceptedCall call) {
-        return switch (anySocket(call)) {
+        return switch (socketArgument(call)) {
             case InetSocket socket -> connect(call, socket);
             case UnixSocket socket -> connect(call, socket);
             case NetlinkSocket _ -> 0;
@@ -163,30 +170,31 @@ record NetworkCalls(Kernel kernel) {
     /// A blocked call gets the outcome of its handshake by connecting again.
     private static long connect(InterceptedCall call, InetSocket socket) {
         if (socket.calls() instanceof UdpCalls udp
-                && SocketAddresses.family(call, call.arg(1)) == SocketAddresses.AF_UNSPEC) {
+                && SocketAddresses.readFamily(call, call.arg(1)) == SocketAddresses.AF_UNSPEC) {
             udp.disconnect();
             return 0;
         }
         int result =
                 socket.connect(
-                        SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
+                        SocketAddresses.readInetAddress(
+                                call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
         return socket.isBlocking() && (result == -Errno.EINPROGRESS || result == -Errno.EALREADY)
                 ? TransferCalls.awaitEvent(
-                        call, socket, OpenFileDescription.OUT, -Errno.EINPROGRESS)
+                        call, socket, OpenFileDescription.POLLOUT, -Errno.EINPROGRESS)
                 : result;
     }
 
     private long connect(InterceptedCall call, UnixSocket socket) {
         var server =
-                kernel.unixNames()
+                kernel.unixSocketNamespace()
                         .find(
                                 call.process,
-                                SocketAddresses.unixName(call, call.arg(1), call.intArg(2)));
+                                SocketAddresses.readUnixName(call, call.arg(1), call.intArg(2)));
         if (socket.isBlocking() && server.isBacklogFull()) {
             return TransferCalls.await(
                     call,
                     socket,
-                    OpenFileDescription.OUT,
+                    OpenFileDescription.POLLOUT,
                     () -> !server.isBacklogFull(),
                     -Errno.EAGAIN);
         }
@@ -197,7 +205,7 @@ record NetworkCalls(Kernel kernel) {
     long shutdown(InterceptedCall call) {
         int how = call.intArg(1);
         ErrnoException.failIf(how < SHUT_RD || how > SHUT_RDWR, Errno.EINVAL);
-        return switch (anySocket(call)) {
+        return switch (socketArgument(call)) {
             case UnixSocket socket -> {
                 socket.shutdown(how != SHUT_WR, how != SHUT_RD);
                 yield 0;
@@ -208,31 +216,32 @@ record NetworkCalls(Kernel kernel) {
     }
 
     long getsockname(InterceptedCall call) {
-        SocketAddresses.store(
+        SocketAddresses.writeTruncated(
                 call,
                 call.arg(1),
                 call.arg(2),
-                switch (anySocket(call)) {
-                    case InetSocket socket -> SocketAddresses.inet(socket, socket.local());
-                    case UnixSocket socket -> SocketAddresses.unix(socket.name());
-                    case NetlinkSocket socket -> SocketAddresses.netlink(socket.port());
+                switch (socketArgument(call)) {
+                    case InetSocket socket ->
+                            SocketAddresses.encodeInet(socket, socket.localAddress());
+                    case UnixSocket socket -> SocketAddresses.encodeUnix(socket.name());
+                    case NetlinkSocket socket -> SocketAddresses.encodeNetlink(socket.port());
                 });
         return 0;
     }
 
     long getpeername(InterceptedCall call) {
-        SocketAddresses.store(
+        SocketAddresses.writeTruncated(
                 call,
                 call.arg(1),
                 call.arg(2),
-                switch (anySocket(call)) {
+                switch (socketArgument(call)) {
                     case InetSocket socket ->
-                            SocketAddresses.inet(
+                            SocketAddresses.encodeInet(
                                     socket,
-                                    socket.peer()
+                                    socket.peerAddress()
                                             .orElseThrow(() -> new ErrnoException(Errno.ENOTCONN)));
-                    case UnixSocket socket -> SocketAddresses.unix(socket.peerName());
-                    case NetlinkSocket _ -> SocketAddresses.netlink(0);
+                    case UnixSocket socket -> SocketAddresses.encodeUnix(socket.peerName());
+                    case NetlinkSocket _ -> SocketAddresses.encodeNetlink(0);
                 });
         return 0;
     }

@@ -21,15 +21,17 @@ import java.util.function.IntConsumer;
 /// as `fstat`, `getdents64`, `ftruncate` and `fsync`. Syncs block until the simulated disk is done.
 record OpenFileCalls(Kernel kernel) {
     /// Blocks a call that changes a file if the disk model has chosen it as a crash point.
-    static boolean stalls(Kernel kernel, InterceptedCall call, OpenFile file) {
-        return file.mount() == MountTable.Mount.DISK && stalls(kernel, call, file.path());
+    static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, OpenFile file) {
+        return file.mount() == MountTable.Mount.DISK
+                && stallIfCrashPoint(kernel, call, file.path());
     }
 
-    static boolean stalls(Kernel kernel, InterceptedCall call, Location location) {
-        return location.mount() == MountTable.Mount.DISK && stalls(kernel, call, location.real());
+    static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, Location location) {
+        return location.mount() == MountTable.Mount.DISK
+                && stallIfCrashPoint(kernel, call, location.realPath());
     }
 
-    private static boolean stalls(Kernel kernel, InterceptedCall call, String path) {
+    private static boolean stallIfCrashPoint(Kernel kernel, InterceptedCall call, String path) {
         var disk = kernel.host().disk();
         if (call.hasStalled || !disk.isStallDue()) {
             return false;
@@ -44,8 +46,8 @@ record OpenFileCalls(Kernel kernel) {
     }
 
     /// Fails with `EFBIG`, and raises `SIGXFSZ`, if a size exceeds `RLIMIT_FSIZE`.
-    static void requireSize(Kernel kernel, InterceptedCall call, long size) {
-        if (size > call.process.limits.soft(Resource.RLIMIT_FSIZE)) {
+    static void requireWithinSizeLimit(Kernel kernel, InterceptedCall call, long size) {
+        if (size > call.process.limits.softLimit(Resource.RLIMIT_FSIZE)) {
             kernel.signals().raise(call.thread, SignalDelivery.SIGXFSZ);
             throw new ErrnoException(Errno.EFBIG);
         }
@@ -68,16 +70,16 @@ record OpenFileCalls(Kernel kernel) {
             return 0;
         }
         var file = call.description(0, OpenFile.class, Errno.EINVAL);
-        if (stalls(kernel, call, file)) {
+        if (stallIfCrashPoint(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
         }
-        requireSize(kernel, call, call.arg(1));
+        requireWithinSizeLimit(kernel, call, call.arg(1));
         file.truncate(call.arg(1));
         return 0;
     }
 
     long fallocate(InterceptedCall call) {
-        int mode = kernel.require(Flag.Group.ALLOCATE, call.intArg(1));
+        int mode = kernel.requireSupportedFlags(Flag.Group.ALLOCATE, call.intArg(1));
         var file = call.description(0, OpenFile.class, Errno.ENODEV);
         long from = call.arg(2);
         long end = from + call.arg(3);
@@ -86,26 +88,26 @@ record OpenFileCalls(Kernel kernel) {
         ErrnoException.failIf(punches && !Flag.FALLOC_FL_KEEP_SIZE.isIn(mode), Errno.EOPNOTSUPP);
         ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
         ErrnoException.failIf(end < 0, Errno.EFBIG);
-        if (stalls(kernel, call, file)) {
+        if (stallIfCrashPoint(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
         }
         if (!punches) {
             file.reserve(from, end - from);
         }
         if (punches || Flag.FALLOC_FL_ZERO_RANGE.isIn(mode)) {
-            zero(file, from, Math.min(end, file.size()));
+            zeroRange(file, from, Math.min(end, file.size()));
         }
         if (!Flag.FALLOC_FL_KEEP_SIZE.isIn(mode) && end > file.size()) {
-            requireSize(kernel, call, end);
+            requireWithinSizeLimit(kernel, call, end);
             file.truncate(end);
         }
         return 0;
     }
 
     /// Overwrites the blocks that are not zeros yet, so that holes stay holes.
-    private static void zero(OpenFile file, long from, long end) {
-        for (long at = from; at < end; at = (at / Abi.PAGE + 1) * Abi.PAGE) {
-            var zeros = new byte[(int) Math.min(end - at, Abi.PAGE - at % Abi.PAGE)];
+    private static void zeroRange(OpenFile file, long from, long end) {
+        for (long at = from; at < end; at = (at / Abi.PAGE_SIZE + 1) * Abi.PAGE_SIZE) {
+            var zeros = new byte[(int) Math.min(end - at, Abi.PAGE_SIZE - at % Abi.PAGE_SIZE)];
             if (!Arrays.equals(file.readAt(at, zeros.length), zeros)) {
                 file.writeAt(at, zeros);
             }
@@ -123,12 +125,12 @@ record OpenFileCalls(Kernel kernel) {
         }
         var file = call.description(0, OpenFile.class, Errno.EINVAL);
         return file.mount() == MountTable.Mount.DISK
-                ? awaitSync(call, done -> file.sync(mode, 0, Disk.ALL, done))
+                ? awaitSync(call, done -> file.sync(mode, 0, Disk.WHOLE_FILE, done))
                 : 0;
     }
 
     long syncAll(InterceptedCall call) {
-        return awaitSync(call, kernel.host().disk()::forceAll);
+        return awaitSync(call, kernel.host().disk()::syncfs);
     }
 
     private long awaitSync(InterceptedCall call, Consumer<IntConsumer> start) {

@@ -24,10 +24,10 @@ import java.util.Optional;
 record PathCalls(Kernel kernel) {
 
     static final int CREAT_FLAGS = OpenFlags.CREATE | OpenFlags.WRITE_ONLY | OpenFlags.TRUNCATE;
-    static final int PERMISSIONS = 0xFFF;
+    static final int PERMISSION_MASK = 0xFFF;
 
-    private static final int ALL_ACCESS = 0x1FF;
-    private static final int ALL_MODES = 7;
+    private static final int RWX_FOR_ALL = 0x1FF;
+    private static final int ACCESS_MODE_MASK = 7;
     private static final int AT_EACCESS = 0x200;
     private static final int OWNER_SHIFT = 6;
 
@@ -36,9 +36,10 @@ record PathCalls(Kernel kernel) {
                 follows
                         ? kernel.systemFiles().followLink(call.process, argument.path())
                         : argument.path();
-        var directory = call.process.directory;
-        if (!path.startsWith("/") && argument.directory() != RealSystem.AT_FDCWD) {
-            if (!(call.process.descriptors.get(argument.directory()) instanceof Directory file)) {
+        var directory = call.process.workingDirectory;
+        if (!path.startsWith("/") && argument.directoryDescriptor() != RealSystem.AT_FDCWD) {
+            if (!(call.process.descriptors.get(argument.directoryDescriptor())
+                    instanceof Directory file)) {
                 throw new ErrnoException(Errno.ENOTDIR);
             }
             directory = file.name();
@@ -47,13 +48,13 @@ record PathCalls(Kernel kernel) {
         ErrnoException.failIf(
                 (path.endsWith("/") || path.endsWith("/."))
                         && kernel.files().exists(location)
-                        && !FileType.DIRECTORY.isOf(kernel.files().stat(location)),
+                        && !FileType.DIRECTORY.matches(kernel.files().stat(location)),
                 Errno.ENOTDIR);
         return location;
     }
 
     /// A device or generated file, unless the host has a file of that name.
-    private Optional<OpenFileDescription> special(
+    private Optional<OpenFileDescription> openSpecialFile(
             InterceptedCall call, Location location, int flags) {
         return kernel.systemFiles()
                 .open(call.process, location.name(), flags)
@@ -61,17 +62,17 @@ record PathCalls(Kernel kernel) {
     }
 
     long open(InterceptedCall call, PathArgument path, int flags, int mode) {
-        if (call.opening != null) {
+        if (call.openingFifo != null) {
             return finishOpening(call, flags);
         }
-        kernel.require(Flag.Group.OPEN, flags);
+        kernel.requireSupportedFlags(Flag.Group.OPEN, flags);
         call.process.descriptors.requireFree(1);
         boolean creates = OpenFlags.has(flags, OpenFlags.CREATE);
         boolean follows =
                 !OpenFlags.has(flags, Abi.O_NOFOLLOW)
                         && !(creates && OpenFlags.has(flags, OpenFlags.EXCLUSIVE));
         var location = resolve(call, path, follows);
-        var special = special(call, location, flags);
+        var special = openSpecialFile(call, location, flags);
         if (special.isPresent()) {
             return call.process.descriptors.add(special.get(), flags);
         }
@@ -90,11 +91,11 @@ record PathCalls(Kernel kernel) {
         }
         if (creates
                 && !kernel.files().exists(location)
-                && OpenFileCalls.stalls(kernel, call, location)) {
+                && OpenFileCalls.stallIfCrashPoint(kernel, call, location)) {
             return InterceptedCall.BLOCKED;
         }
         return call.process.descriptors.add(
-                kernel.files().open(location, flags, mode & PERMISSIONS & ~call.process.umask),
+                kernel.files().open(location, flags, mode & PERMISSION_MASK & ~call.process.umask),
                 flags);
     }
 
@@ -104,14 +105,14 @@ record PathCalls(Kernel kernel) {
                         && OpenFlags.has(flags, OpenFlags.NON_BLOCKING)
                         && !fifo.hasReader(),
                 Errno.ENXIO);
-        call.opening = fifo.open(flags, kernel.scheduler()::recheck);
-        call.hold(call.opening);
+        call.openingFifo = fifo.open(flags, kernel.scheduler()::recheckBlockedCalls);
+        call.hold(call.openingFifo);
         return finishOpening(call, flags);
     }
 
     /// A blocking `open` of a FIFO waits for the other side.
     private static long finishOpening(InterceptedCall call, int flags) {
-        var end = call.opening;
+        var end = call.openingFifo;
         return end.isBlocking() && !end.hasMetPeer()
                 ? call.await(end::hasMetPeer, InterceptedCall.OnSignal.RESTART)
                 : call.process.descriptors.add(end, flags);
@@ -120,14 +121,14 @@ record PathCalls(Kernel kernel) {
     /// The file at a path, as the flags of an `*at` call select it; empty for a device, socket,
     /// pipe or generated file, whose attributes are fixed.
     Optional<FileHandle> handle(InterceptedCall call, PathArgument path, int flags) {
-        kernel.require(Flag.Group.AT, flags);
+        kernel.requireSupportedFlags(Flag.Group.AT, flags);
         if (isDescriptor(path, flags)) {
-            return call.process.descriptors.get(path.directory()) instanceof OpenFile file
+            return call.process.descriptors.get(path.directoryDescriptor()) instanceof OpenFile file
                     ? Optional.of(file.handle())
                     : Optional.empty();
         }
         var location = resolve(call, path, flags);
-        return special(call, location, OpenFlags.READ_ONLY).isPresent()
+        return openSpecialFile(call, location, OpenFlags.READ_ONLY).isPresent()
                 ? Optional.empty()
                 : Optional.of(kernel.files().handle(location));
     }
@@ -135,14 +136,14 @@ record PathCalls(Kernel kernel) {
     private static boolean isDescriptor(PathArgument path, int flags) {
         return path.path().isEmpty()
                 && Flag.AT_EMPTY_PATH.isIn(flags)
-                && path.directory() != RealSystem.AT_FDCWD;
+                && path.directoryDescriptor() != RealSystem.AT_FDCWD;
     }
 
     private Location resolve(InterceptedCall call, PathArgument path, int flags) {
         boolean isItself = path.path().isEmpty() && Flag.AT_EMPTY_PATH.isIn(flags);
         return resolve(
                 call,
-                isItself ? new PathArgument(path.directory(), ".") : path,
+                isItself ? new PathArgument(path.directoryDescriptor(), ".") : path,
                 !Flag.AT_SYMLINK_NOFOLLOW.isIn(flags));
     }
 
@@ -164,28 +165,28 @@ record PathCalls(Kernel kernel) {
                         new PathArgument(RealSystem.AT_FDCWD, call.pathArg(1)),
                         !call.hasFlag(2, Inotify.IN_DONT_FOLLOW));
         ErrnoException.failIf(
-                !FileType.DIRECTORY.isOf(kernel.files().stat(location))
+                !FileType.DIRECTORY.matches(kernel.files().stat(location))
                         && call.hasFlag(2, Inotify.IN_ONLYDIR),
                 Errno.ENOTDIR);
-        return inotify.watch(kernel.files().handle(location).node(), call.intArg(2));
+        return inotify.addWatch(kernel.files().handle(location).node(), call.intArg(2));
     }
 
     long removeWatch(InterceptedCall call) {
-        call.description(0, Inotify.class, Errno.EINVAL).unwatch(call.intArg(1));
+        call.description(0, Inotify.class, Errno.EINVAL).removeWatch(call.intArg(1));
         return 0;
     }
 
     private Abi.Stat stat(InterceptedCall call, Location location) {
-        return special(call, location, OpenFlags.READ_ONLY)
+        return openSpecialFile(call, location, OpenFlags.READ_ONLY)
                 .map(OpenFileDescription::stat)
                 .orElseGet(() -> kernel.files().stat(location));
     }
 
     long stat(InterceptedCall call, PathArgument path, long result, int flags) {
-        kernel.require(Flag.Group.AT, flags);
+        kernel.requireSupportedFlags(Flag.Group.AT, flags);
         Abi.Stat stat;
         if (isDescriptor(path, flags)) {
-            stat = call.process.descriptors.get(path.directory()).stat();
+            stat = call.process.descriptors.get(path.directoryDescriptor()).stat();
         } else {
             var location = resolve(call, path, flags);
             stat =
@@ -193,7 +194,7 @@ record PathCalls(Kernel kernel) {
                                     && kernel.systemFiles()
                                             .linkText(call.process, location.name())
                                             .isPresent()
-                            ? FileType.LINK.stat(ALL_ACCESS)
+                            ? FileType.LINK.stat(RWX_FOR_ALL)
                             : stat(call, location);
         }
         call.memory.write(result, stat.encode());
@@ -201,9 +202,9 @@ record PathCalls(Kernel kernel) {
     }
 
     long access(InterceptedCall call, PathArgument path, int wanted, int flags) {
-        ErrnoException.failIf((wanted & ~ALL_MODES) != 0, Errno.EINVAL);
-        var location = resolve(call, path, kernel.require(Flag.Group.AT, flags));
-        var device = special(call, location, OpenFlags.READ_ONLY);
+        ErrnoException.failIf((wanted & ~ACCESS_MODE_MASK) != 0, Errno.EINVAL);
+        var location = resolve(call, path, kernel.requireSupportedFlags(Flag.Group.AT, flags));
+        var device = openSpecialFile(call, location, OpenFlags.READ_ONLY);
         if (device.isPresent()) { // It has no owner.
             return (device.get().stat().mode() >> OWNER_SHIFT & wanted) == wanted
                     ? 0
@@ -236,14 +237,14 @@ record PathCalls(Kernel kernel) {
 
     long chdir(InterceptedCall call, PathArgument path) {
         var location = resolve(call, path, true);
-        ErrnoException.failIf(!FileType.DIRECTORY.isOf(stat(call, location)), Errno.ENOTDIR);
-        call.process.directory = location.name();
+        ErrnoException.failIf(!FileType.DIRECTORY.matches(stat(call, location)), Errno.ENOTDIR);
+        call.process.workingDirectory = location.name();
         return 0;
     }
 
     long getcwd(InterceptedCall call) {
-        stat(call, kernel.mounts().resolve(call.process.directory, ".", false));
-        var bytes = GuestText.encode(call.process.directory + '\0');
+        stat(call, kernel.mounts().resolve(call.process.workingDirectory, ".", false));
+        var bytes = GuestText.encode(call.process.workingDirectory + '\0');
         ErrnoException.failIf(bytes.length > call.arg(1), Errno.ERANGE);
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
@@ -251,7 +252,7 @@ record PathCalls(Kernel kernel) {
 
     long umask(InterceptedCall call) {
         int before = call.process.umask;
-        call.process.umask = call.intArg(0) & ALL_ACCESS;
+        call.process.umask = call.intArg(0) & RWX_FOR_ALL;
         return before;
     }
 }

@@ -6,12 +6,12 @@ import java.util.List;
 /// The signals that the supervisor has sent to a guest thread or process but not yet delivered.
 /// Only real-time signals queue (`signal(7)`).
 final class PendingSignals {
-    private static final int FIRST_REAL_TIME = 32;
+    private static final int FIRST_REAL_TIME_SIGNAL = 32;
 
     private final List<SignalInfo> signals = new ArrayList<>(0);
     private long mask;
 
-    static long bit(int signal) {
+    static long maskBit(int signal) {
         return 1L << signal - 1;
     }
 
@@ -21,12 +21,12 @@ final class PendingSignals {
 
     /// @return false if the signal merges with a pending one. A timer has only one pending signal
     boolean add(SignalInfo signal) {
-        if (signal.number() < FIRST_REAL_TIME
-                ? (mask & bit(signal.number())) != 0
+        if (signal.number() < FIRST_REAL_TIME_SIGNAL
+                ? (mask & maskBit(signal.number())) != 0
                 : signal.code() == SignalInfo.SI_TIMER && signals.contains(signal)) {
             return false;
         }
-        mask |= bit(signal.number());
+        mask |= maskBit(signal.number());
         signals.add(signal);
         return true;
     }
@@ -36,13 +36,13 @@ final class PendingSignals {
         var taken = signals.stream().filter(it -> it.number() == signal).findFirst().orElse(null);
         signals.remove(taken);
         if (signals.stream().noneMatch(it -> it.number() == signal)) {
-            mask &= ~bit(signal);
+            mask &= ~maskBit(signal);
         }
         return taken;
     }
 
     void retain(long kept) {
         mask &= kept;
-        signals.removeIf(it -> (kept & bit(it.number())) == 0);
+        signals.removeIf(it -> (kept & maskBit(it.number())) == 0);
     }
 }

@@ -19,14 +19,14 @@ import java.util.function.ToLongFunction;
 /// as `clone`, `fork`, `execve`, `exit`, `wait4` and `setsid`.
 record ProcessCalls(Kernel kernel) {
     /// The flags that the supervisor implements itself, instead of passing them to Linux.
-    private static final int EMULATED =
+    private static final int EMULATED_CLONE_FLAGS =
             Flag.CLONE_VFORK.bit()
                     | Flag.CLONE_PARENT_SETTID.bit()
                     | Flag.CLONE_CHILD_CLEARTID.bit()
                     | Flag.CLONE_CHILD_SETTID.bit()
                     | Flag.CLONE_PIDFD.bit();
 
-    private static final int ONLY_OF_THREADS =
+    private static final int THREAD_ONLY_FLAGS =
             Flag.CLONE_FS.bit() | Flag.CLONE_FILES.bit() | Flag.CLONE_SIGHAND.bit();
 
     private static final int ERESTARTNOINTR = 513;
@@ -36,13 +36,13 @@ record ProcessCalls(Kernel kernel) {
     private static final int P_PIDFD = 3;
 
     long getpgid(InterceptedCall call) {
-        return kernel.processes().get(call.process, call.intArg(0)).group;
+        return kernel.processes().get(call.process, call.intArg(0)).processGroup;
     }
 
     long setpgid(InterceptedCall call) {
         var process = kernel.processes().get(call.process, call.intArg(0));
         ErrnoException.failIf(call.intArg(1) < 0, Errno.EINVAL);
-        process.group = call.intArg(1) == 0 ? process.id : call.intArg(1);
+        process.processGroup = call.intArg(1) == 0 ? process.id : call.intArg(1);
         return 0;
     }
 
@@ -52,14 +52,14 @@ record ProcessCalls(Kernel kernel) {
 
     long setsid(InterceptedCall call) {
         var process = call.process;
-        ErrnoException.failIf(process.group == process.id, Errno.EPERM);
-        process.group = process.id;
+        ErrnoException.failIf(process.processGroup == process.id, Errno.EPERM);
+        process.processGroup = process.id;
         process.session = process.id;
         return process.id;
     }
 
     long setTidAddress(InterceptedCall call) {
-        call.thread.clearOnExit = call.arg(0);
+        call.thread.clearTidAddress = call.arg(0);
         return call.thread.id;
     }
 
@@ -115,41 +115,43 @@ record ProcessCalls(Kernel kernel) {
     }
 
     long cloneTask(InterceptedCall call) {
-        return create(
+        return createTask(
                 call,
-                Integer.toUnsignedLong(kernel.require(Flag.Group.CLONE, call.intArg(0))),
+                Integer.toUnsignedLong(
+                        kernel.requireSupportedFlags(Flag.Group.CLONE, call.intArg(0))),
                 call.arg(1));
     }
 
     long fork(InterceptedCall call) {
-        return create(call, SignalDelivery.SIGCHLD, 0);
+        return createTask(call, SignalDelivery.SIGCHLD, 0);
     }
 
     long vfork(InterceptedCall call) {
-        return create(
+        return createTask(
                 call, Flag.CLONE_VM.bit() | Flag.CLONE_VFORK.bit() | SignalDelivery.SIGCHLD, 0);
     }
 
-    private long create(InterceptedCall call, long flags, long stack) {
+    private long createTask(InterceptedCall call, long flags, long stack) {
         boolean isThread = Flag.CLONE_THREAD.isIn(flags);
-        if (!isThread && (flags & ONLY_OF_THREADS) != 0) {
+        if (!isThread && (flags & THREAD_ONLY_FLAGS) != 0) {
             throw kernel.refuse(Facility.SHARED_PROCESS_STATE);
         }
         ErrnoException.failIf(
-                kernel.processes().threadCount() >= call.process.limits.soft(Resource.RLIMIT_NPROC),
+                kernel.processes().threadCount()
+                        >= call.process.limits.softLimit(Resource.RLIMIT_NPROC),
                 Errno.EAGAIN);
         call.process.descriptors.requireFree(Flag.CLONE_PIDFD.isIn(flags) ? 1 : 0);
         var tracee = call.thread.tracee;
         long result =
                 tracee.execute(
                         SystemCall.CLONE,
-                        flags & ~EMULATED | (isThread ? 0 : Flag.CLONE_PARENT.bit()),
+                        flags & ~EMULATED_CLONE_FLAGS | (isThread ? 0 : Flag.CLONE_PARENT.bit()),
                         stack,
                         call.arg(2),
                         call.arg(3),
                         call.arg(4));
         if (result == -ERESTARTNOINTR) {
-            tracee.restart();
+            tracee.restartCall();
             return InterceptedCall.NO_RETURN;
         }
         if (result == -Errno.EAGAIN || result == -Errno.ENOMEM) {
@@ -157,7 +159,7 @@ record ProcessCalls(Kernel kernel) {
                     "the real machine cannot start another thread or process for "
                             + kernel.host().name()
                             + ": "
-                            + Errno.text((int) -result));
+                            + Errno.message((int) -result));
         }
         ErrnoException.check(result);
         var child =
@@ -187,10 +189,10 @@ record ProcessCalls(Kernel kernel) {
                             new ProcessDescriptor(child.process, 0), OpenFlags.CLOSE_ON_EXEC));
         }
         if (Flag.CLONE_CHILD_SETTID.isIn(flags)) {
-            child.tracee.memory().writeInt(call.arg(Abi.CLONE_CHILD_TID), child.id);
+            child.tracee.memory().writeInt(call.arg(Abi.CLONE_CHILD_TID_INDEX), child.id);
         }
         if (Flag.CLONE_CHILD_CLEARTID.isIn(flags)) {
-            child.clearOnExit = call.arg(Abi.CLONE_CHILD_TID);
+            child.clearTidAddress = call.arg(Abi.CLONE_CHILD_TID_INDEX);
         }
     }
 
@@ -201,7 +203,7 @@ record ProcessCalls(Kernel kernel) {
 
     long execveat(InterceptedCall call) {
         var path = call.pathArg(1);
-        kernel.require(Flag.Group.AT, call.intArg(4));
+        kernel.requireSupportedFlags(Flag.Group.AT, call.intArg(4));
         if (!path.startsWith("/") && call.intArg(0) != RealSystem.AT_FDCWD) {
             path =
                     call.description(0, OpenFile.class, Errno.EACCES).name()
@@ -212,16 +214,16 @@ record ProcessCalls(Kernel kernel) {
     }
 
     long exit(InterceptedCall call) {
-        kernel.processes().exit(call.thread, status(call));
+        kernel.processes().exit(call.thread, toWaitStatus(call));
         return InterceptedCall.NO_RETURN;
     }
 
     long exitGroup(InterceptedCall call) {
-        kernel.processes().end(call.process, status(call));
+        kernel.processes().terminate(call.process, toWaitStatus(call));
         return InterceptedCall.NO_RETURN;
     }
 
-    private static int status(InterceptedCall call) {
+    private static int toWaitStatus(InterceptedCall call) {
         return (call.intArg(0) & 0xFF) << Byte.SIZE;
     }
 
@@ -231,7 +233,7 @@ record ProcessCalls(Kernel kernel) {
                 call.intArg(0),
                 call.intArg(2),
                 child -> {
-                    call.memory.writeInt(call.arg(1), child.status.getAsInt());
+                    call.memory.writeInt(call.arg(1), child.waitStatus.getAsInt());
                     call.memory.write(call.arg(3), new byte[TimeCalls.RUSAGE_SIZE]);
                     return child.id;
                 });
@@ -261,17 +263,18 @@ record ProcessCalls(Kernel kernel) {
     /// @param selector as the first argument of `waitpid`
     private long awaitChild(
             InterceptedCall call, int selector, int options, ToLongFunction<GuestProcess> report) {
-        kernel.require(Flag.Group.WAIT, options);
-        int group = selector == 0 ? call.process.group : -selector;
+        kernel.requireSupportedFlags(Flag.Group.WAIT, options);
+        int group = selector == 0 ? call.process.processGroup : -selector;
         var children =
                 kernel.processes().children(call.process).stream()
-                        .filter(it -> selector == -1 || it.id == selector || it.group == group)
+                        .filter(it ->
+                                selector == -1 || it.id == selector || it.processGroup == group)
                         .toList();
         ErrnoException.failIf(children.isEmpty(), Errno.ECHILD);
         for (var child : children) {
             if (child.hasExited()) {
                 if (!Flag.WNOWAIT.isIn(options)) {
-                    kernel.processes().forget(child);
+                    kernel.processes().removeExited(child);
                 }
                 return report.applyAsLong(child);
             }

@@ -17,7 +17,7 @@ final class ProcessDescriptor extends OpenFileDescription {
     }
 
     @Override
-    public int ready() {
-        return process.hasExited() ? IN : 0;
+    public int readyEvents() {
+        return process.hasExited() ? POLLIN : 0;
     }
 }

@@ -66,7 +66,7 @@ record ProcessFiles(Kernel kernel) {
     }
 
     /// The rows of `limits`, in the order of the resources.
-    private static final List<String> LIMITS =
+    private static final List<String> LIMIT_ROWS =
             List.of(
                     "cpu time",
                     "file size",
@@ -86,7 +86,7 @@ record ProcessFiles(Kernel kernel) {
                     "realtime timeout");
 
     /// The fields of `stat` after the start time.
-    private static final int LATER_FIELDS = 30;
+    private static final int TRAILING_STAT_FIELDS = 30;
 
     private static final List<String> SIGNAL_SETS =
             List.of("SigPnd", "ShdPnd", "SigBlk", "SigIgn", "SigCgt");
@@ -94,13 +94,13 @@ record ProcessFiles(Kernel kernel) {
 
     /// A name in the directory of a process.
     ///
-    /// @param rest empty for the directory itself
-    record Entry(GuestProcess process, String rest) {
+    /// @param relativePath empty for the directory itself
+    record Entry(GuestProcess process, String relativePath) {
 
         Optional<OpenFileDescription> descriptor() {
-            return Optional.of(rest)
+            return Optional.of(relativePath)
                     .filter(it -> it.startsWith("fd/"))
-                    .flatMap(it -> number(it.substring("fd/".length())))
+                    .flatMap(it -> parseNumber(it.substring("fd/".length())))
                     .map(process.descriptors::find);
         }
     }
@@ -114,7 +114,7 @@ record ProcessFiles(Kernel kernel) {
         var owner =
                 parts[0].equals("self") || parts[0].equals("thread-self")
                         ? Optional.of(caller)
-                        : number(parts[0])
+                        : parseNumber(parts[0])
                                 .flatMap(id ->
                                         kernel.processes().all().stream()
                                                 .filter(it -> it.id == id)
@@ -128,7 +128,7 @@ record ProcessFiles(Kernel kernel) {
         if (parts.length == 1 || !parts[0].equals(Name.TASK.text())) {
             return Optional.of(new Entry(process, rest));
         }
-        return number(parts[1])
+        return parseNumber(parts[1])
                 .filter(id -> process.threads.stream().anyMatch(it -> it.id == id))
                 .map(_ -> new Entry(process, parts.length > 2 ? parts[2] : ""));
     }
@@ -140,9 +140,9 @@ record ProcessFiles(Kernel kernel) {
 
     /// The name under which a missing file in `/proc` is reported; empty if only its process,
     /// thread or descriptor does not exist.
-    static Optional<String> generalName(String name) {
+    static Optional<String> reportedName(String name) {
         var parts = name.substring(ROOT.length() + 1).split("/");
-        if (number(parts[0]).isEmpty() && !parts[0].endsWith("self")) {
+        if (parseNumber(parts[0]).isEmpty() && !parts[0].endsWith("self")) {
             return Optional.of(name);
         }
         int first = parts.length > 1 && parts[1].equals(Name.TASK.text()) ? 3 : 1;
@@ -152,12 +152,12 @@ record ProcessFiles(Kernel kernel) {
     }
 
     static boolean isWritable(Entry entry) {
-        return Name.of(entry.rest)
+        return Name.of(entry.relativePath)
                 .filter(Set.of(Name.OOM_SCORE_ADJ, Name.COREDUMP_FILTER, Name.COMM)::contains)
                 .isPresent();
     }
 
-    private static Optional<Integer> number(String text) {
+    private static Optional<Integer> parseNumber(String text) {
         return Optional.of(text)
                 .filter(it ->
                         !it.isEmpty()
@@ -167,17 +167,17 @@ record ProcessFiles(Kernel kernel) {
     }
 
     /// The names in `/proc`.
-    List<String> processes() {
+    List<String> processNames() {
         return Stream.concat(
                         kernel.processes().all().stream().map(it -> "" + it.id), Stream.of("self"))
                 .toList();
     }
 
     Optional<String> linkTarget(Entry entry) {
-        return switch (entry.rest) {
+        return switch (entry.relativePath) {
             case "exe" -> Optional.of(entry.process.executable);
             case "root" -> Optional.of("/");
-            case "cwd" -> Optional.of(entry.process.directory);
+            case "cwd" -> Optional.of(entry.process.workingDirectory);
             default ->
                     entry.descriptor()
                             .filter(OpenFile.class::isInstance)
@@ -187,24 +187,26 @@ record ProcessFiles(Kernel kernel) {
 
     Optional<OpenFileDescription> open(Entry entry) {
         var process = entry.process;
-        if (entry.rest.isEmpty()) {
+        if (entry.relativePath.isEmpty()) {
             return Optional.of(directory(process, "", Stream.of(Name.values()).map(Name::text)));
         }
-        return Name.of(entry.rest)
+        return Name.of(entry.relativePath)
                 .map(name ->
                         switch (name) {
                             case FD ->
                                     directory(
                                             process,
                                             "/fd",
-                                            IntStream.of(process.descriptors.numbers()).boxed());
+                                            IntStream.of(process.descriptors.openNumbers())
+                                                    .boxed());
                             case TASK ->
                                     directory(
                                             process,
                                             "/task",
                                             process.threads.stream().map(it -> it.id));
-                            case CMDLINE, ENVIRON -> new GeneratedFile(real(process, name.text()));
-                            case COMM -> new GeneratedFile(command(process) + "\n");
+                            case CMDLINE, ENVIRON ->
+                                    new GeneratedFile(readRealProcFile(process, name.text()));
+                            case COMM -> new GeneratedFile(commandName(process) + "\n");
                             case CGROUP -> new GeneratedFile("0::/\n");
                             case IO ->
                                     new GeneratedFile(
@@ -235,7 +237,7 @@ record ProcessFiles(Kernel kernel) {
                 ROOT + "/" + process.id + rest, entries.map(Object::toString).toList());
     }
 
-    private static String command(GuestProcess process) {
+    private static String commandName(GuestProcess process) {
         return process.name().substring(0, Math.min(process.name().length(), COMM_LENGTH));
     }
 
@@ -247,35 +249,35 @@ record ProcessFiles(Kernel kernel) {
         return "%s (%s) %s %s %s %s%s %s 0 %s%s\n"
                 .formatted(
                         process.id,
-                        command(process),
+                        commandName(process),
                         state(process),
                         process.parentId(),
-                        process.group,
+                        process.processGroup,
                         process.session,
                         " 0".repeat(13),
                         process.threads.size(),
-                        process.started / TimeCalls.CLOCK_TICK,
-                        " 0".repeat(LATER_FIELDS));
+                        process.startedAt / TimeCalls.CLOCK_TICK,
+                        " 0".repeat(TRAILING_STAT_FIELDS));
     }
 
     private String status(GuestProcess process) {
         return "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%6$s\nThreads:\t%7$s\n"
                         .formatted(
-                                command(process),
+                                commandName(process),
                                 state(process),
                                 process.id,
                                 process.parentId(),
-                                text(process.credentials.user()),
-                                text(process.credentials.group()),
+                                formatIds(process.credentials.user()),
+                                formatIds(process.credentials.group()),
                                 process.threads.size())
-                + real(process, "status")
+                + readRealProcFile(process, "status")
                         .lines()
                         .filter(line -> SIGNAL_SETS.stream().anyMatch(line::startsWith))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
     }
 
-    private static String text(Credentials.Ids ids) {
+    private static String formatIds(Credentials.Ids ids) {
         return "\t%s\t%s\t%s\t%2$s".formatted(ids.real(), ids.effective(), ids.saved());
     }
 
@@ -286,7 +288,7 @@ record ProcessFiles(Kernel kernel) {
             var limit = process.limits.get(resource);
             text.append(
                     row.formatted(
-                            "Max " + LIMITS.get(resource.number()),
+                            "Max " + LIMIT_ROWS.get(resource.number()),
                             limitText(limit.soft()),
                             limitText(limit.hard()),
                             ""));
@@ -298,10 +300,10 @@ record ProcessFiles(Kernel kernel) {
         return limit == ResourceLimits.UNLIMITED ? "unlimited" : Long.toUnsignedString(limit);
     }
 
-    private String real(GuestProcess process, String file) {
+    private String readRealProcFile(GuestProcess process, String file) {
         return process.hasExited()
                 ? ""
-                : kernel.real()
+                : kernel.realSystem()
                         .readText(
                                 ROOT + "/" + process.threads.getFirst().tracee.tid() + "/" + file);
     }
@@ -309,11 +311,11 @@ record ProcessFiles(Kernel kernel) {
     /// The real list, without devices, inodes and the names of the supervisor's files.
     private String maps(GuestProcess process) {
         var text = new StringBuilder();
-        real(process, "maps")
+        readRealProcFile(process, "maps")
                 .lines()
                 .forEach(line -> {
                     var fields = line.split(" +", 6);
-                    var file = fields.length < 6 ? "" : kernel.mounts().name(fields[5]);
+                    var file = fields.length < 6 ? "" : kernel.mounts().guestName(fields[5]);
                     text.append(String.join(" ", fields[0], fields[1], fields[2], "00:00 0", file))
                             .append('\n');
                 });

@@ -5,19 +5,19 @@ package io.faultline.supervisor;
 public interface ProcessObserver {
 
     /// The observer of a child that the process has forked.
-    ProcessObserver forked();
+    ProcessObserver onFork();
 
     /// One write to descriptor 1 or 2, wherever that leads.
-    void wrote(byte[] text, boolean isError);
+    void onOutput(byte[] text, boolean isError);
 
     /// The process has created a TCP socket.
-    void openedSocket();
+    void onSocketOpened();
 
     /// The process has called `exit`.
     ///
     /// @param isFirst whether it is the first process, whose exit ends its host
-    void exited(int code, boolean isFirst);
+    void onExit(int code, boolean isFirst);
 
     /// A signal has ended the process. The end of its host does not count.
-    void killed(int signal);
+    void onKilled(int signal);
 }

@@ -24,15 +24,15 @@ import java.util.stream.Stream;
 /// `SIGCHLD` to a guest nor leaves it zombies.
 final class ProcessTable {
     /// The bits of a wait status that hold the fatal signal.
-    static final int SIGNAL_BITS = 0x7F;
+    static final int FATAL_SIGNAL_MASK = 0x7F;
 
     /// The first process of a container; on another host, its parent. It adopts orphans.
-    static final int INIT = 1;
+    static final int INIT_PID = 1;
 
-    private static final int SIGNALLED = 128;
+    private static final int SIGNAL_EXIT_BASE = 128;
 
     /// The exit code with which a shell reports a missing command.
-    private static final int NOT_FOUND = 127;
+    private static final int EXIT_COMMAND_NOT_FOUND = 127;
 
     private final Kernel kernel;
     private final GuestLauncher launcher;
@@ -41,7 +41,7 @@ final class ProcessTable {
     private final SortedMap<Integer, GuestProcess> processes = new TreeMap<>();
 
     private GuestProcess first;
-    private int lastId = INIT;
+    private int lastId = INIT_PID;
     private long lastInode = 1;
 
     ProcessTable(Kernel kernel, GuestLauncher launcher) {
@@ -49,61 +49,62 @@ final class ProcessTable {
         this.launcher = launcher;
     }
 
-    void startFirst(NativeCommand command) {
+    void startFirstProcess(NativeCommand command) {
         boolean isInit = command.container().filter(it -> !it.hasInit()).isPresent();
-        first = new GuestProcess(isInit ? INIT : ++lastId, () -> ++lastInode);
+        first = new GuestProcess(isInit ? INIT_PID : ++lastId, () -> ++lastInode);
         first.isSubreaper = isInit;
         start(first, command, kernel.host()::print);
     }
 
-    void startBeside(NativeCommand command, SideCommand side) {
+    void startSideCommand(NativeCommand command, SideCommand side) {
         side.leader = new GuestProcess(++lastId, () -> ++lastInode);
-        side.leader.side = side;
-        start(side.leader, command, side::wrote);
+        side.leader.sideCommand = side;
+        start(side.leader, command, side::onOutput);
     }
 
     void kill(SideCommand side) {
         List.copyOf(processes.values()).stream()
-                .filter(it -> it.side == side && !it.hasExited())
-                .forEach(it -> end(it, SignalDelivery.SIGKILL));
+                .filter(it -> it.sideCommand == side && !it.hasExited())
+                .forEach(it -> terminate(it, SignalDelivery.SIGKILL));
     }
 
     private void start(
             GuestProcess process, NativeCommand command, BiConsumer<byte[], Boolean> output) {
-        var tracee = launcher.spawn(CallTable.HARMLESS);
+        var tracee = launcher.spawn(CallTable.NOT_INTERCEPTED);
         var thread = register(process, tracee);
         var host = kernel.host();
-        process.descriptors.add(Device.reading(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
+        process.descriptors.add(Device.withSource(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
         process.descriptors.add(Device.output(text -> output.accept(text, false)), 0);
         process.descriptors.add(Device.output(text -> output.accept(text, true)), 0);
         var path = command.arguments().getFirst();
         try {
-            process.directory = command.directory();
+            process.workingDirectory = command.directory();
             command.container().ifPresent(it -> process.credentials = it.credentials());
             kernel.mounts().actAs(process.credentials);
-            var file = ExecutableFile.search(kernel, process, command.candidates());
+            var file = ExecutableFile.search(kernel, process, command.executableCandidates());
             var arguments =
-                    file.leading().isEmpty()
+                    file.interpreterArguments().isEmpty()
                             ? command.arguments()
                             : Stream.concat(
-                                            file.leading().stream(),
+                                            file.interpreterArguments().stream(),
                                             command.arguments().stream().skip(1))
                                     .toList();
-            launcher.load(tracee, file.binary(kernel, process), arguments, command.variables());
-            loaded(thread, file);
+            launcher.load(
+                    tracee, file.binary(kernel, process), arguments, command.environmentEntries());
+            onExecutableLoaded(thread, file);
         } catch (ErrnoException e) {
-            if (process.side == null) {
+            if (process.sideCommand == null) {
                 host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
             } else {
-                process.observer = process.side;
-                end(process, NOT_FOUND << Byte.SIZE);
+                process.observer = process.sideCommand;
+                terminate(process, EXIT_COMMAND_NOT_FOUND << Byte.SIZE);
             }
         }
     }
 
     private GuestThread register(GuestProcess process, Tracee leader) {
         process.leader = leader;
-        process.started = kernel.clock().monotonic();
+        process.startedAt = kernel.clock().monotonic();
         processes.put(process.id, process);
         return addThread(process.id, process, leader);
     }
@@ -133,19 +134,19 @@ final class ProcessTable {
             launcher.load(
                     thread.tracee,
                     file.binary(kernel, caller.process),
-                    file.leading(),
+                    file.interpreterArguments(),
                     arguments,
                     environment);
         } catch (ErrnoException e) {
             if (thread == caller) {
                 throw e;
             }
-            end(
+            terminate(
                     caller.process,
                     SignalDelivery.SIGSEGV); // As Linux does past the point of no return.
             return;
         }
-        loaded(thread, file);
+        onExecutableLoaded(thread, file);
     }
 
     /// Leaves a process with only its first real thread, which takes the caller's place.
@@ -155,7 +156,7 @@ final class ProcessTable {
             return caller;
         }
         process.leader.setSignalMask(caller.tracee.signalMask());
-        process.threads.forEach(this::retire);
+        process.threads.forEach(this::retireThread);
         process.threads.stream()
                 .filter(it -> it.tracee != process.leader)
                 .forEach(it -> it.tracee.exit());
@@ -163,25 +164,25 @@ final class ProcessTable {
         return addThread(process.id, process, process.leader);
     }
 
-    private void loaded(GuestThread thread, ExecutableFile file) {
+    private void onExecutableLoaded(GuestThread thread, ExecutableFile file) {
         var process = thread.process;
         process.executable = file.location().name();
         process.observer =
-                process.side == null
+                process.sideCommand == null
                         ? kernel.host()
-                                .executed(
+                                .onExecute(
                                         process.name(),
-                                        Path.of(kernel.files().content(file.location())))
-                        : process.side;
-        process.credentials = process.credentials.afterExecution();
+                                        Path.of(kernel.files().contentPath(file.location())))
+                        : process.sideCommand;
+        process.credentials = process.credentials.afterExecve();
         process.deleteTimers();
         process.memory.release();
         process.memory = new AddressSpace();
         process.segfaultAction = null;
         process.waitingLoops.clear();
-        process.mapped.clear();
-        thread.clearOnExit = 0;
-        for (int number : process.descriptors.numbers()) {
+        process.mappedFileDescriptors.clear();
+        thread.clearTidAddress = 0;
+        for (int number : process.descriptors.openNumbers()) {
             if (process.descriptors.closesOnExec(number)) {
                 process.descriptors.close(number);
             }
@@ -200,22 +201,23 @@ final class ProcessTable {
     void exit(GuestThread thread, int status) {
         var process = thread.process;
         if (process.threads.size() == 1) {
-            end(process, status);
+            terminate(process, status);
             return;
         }
         new FutexCalls(kernel).releaseRobust(thread);
-        thread.tracee.memory().writeInt(thread.clearOnExit, 0);
-        kernel.futexes().wake(process.memory.word(thread.clearOnExit), 1, Futexes.ANY);
-        retire(thread);
+        thread.tracee.memory().writeInt(thread.clearTidAddress, 0);
+        kernel.futexes()
+                .wake(process.memory.wordAt(thread.clearTidAddress), 1, Futexes.BITSET_MATCH_ANY);
+        retireThread(thread);
         process.threads.remove(thread);
         if (thread.tracee != process.leader) {
             thread.tracee.exit();
         }
     }
 
-    private void retire(GuestThread thread) {
-        thread.isGone = true;
-        kernel.scheduler().forget(thread);
+    private void retireThread(GuestThread thread) {
+        thread.hasExited = true;
+        kernel.scheduler().cancelWait(thread);
         kernel.futexes().cancel(thread.call);
         if (thread.call != null) {
             thread.call.release();
@@ -232,17 +234,17 @@ final class ProcessTable {
     /// Ends a process and notifies its parent.
     ///
     /// @param status as from `waitpid`
-    void end(GuestProcess process, int status) {
+    void terminate(GuestProcess process, int status) {
         releaseRobustFutexes(process);
-        kernel.scheduler().measure(process);
+        kernel.scheduler().reportCpuTime(process);
         kill(process, status);
-        if (process.side != null) {
-            process.side.ended(process, exitCode(status));
+        if (process.sideCommand != null) {
+            process.sideCommand.onProcessEnded(process, exitCode(status));
         }
-        if ((status & SIGNAL_BITS) == 0) {
-            process.observer.exited(status >> Byte.SIZE, process == first);
+        if ((status & FATAL_SIGNAL_MASK) == 0) {
+            process.observer.onExit(status >> Byte.SIZE, process == first);
         } else {
-            process.observer.killed(status & SIGNAL_BITS);
+            process.observer.onKilled(status & FATAL_SIGNAL_MASK);
         }
         closeFiles(process);
         releaseVforkParent(process);
@@ -258,14 +260,14 @@ final class ProcessTable {
             kernel.signals().send(child, SignalInfo.fromKernel(child.parentDeathSignal));
         }
         notifyParent(process);
-        kernel.scheduler().recheck();
+        kernel.scheduler().recheckBlockedCalls();
     }
 
     /// A parent that ignores `SIGCHLD` gets no zombies.
     private void notifyParent(GuestProcess child) {
         var parent = child.parent;
         if (parent == null || kernel.signals().ignores(parent, SignalDelivery.SIGCHLD)) {
-            forget(child);
+            removeExited(child);
         }
         if (parent != null) {
             parent.exitedChildren++;
@@ -274,12 +276,12 @@ final class ProcessTable {
     }
 
     private void kill(GuestProcess process, int status) {
-        process.status = OptionalInt.of(status);
+        process.waitStatus = OptionalInt.of(status);
         process.leader.kill();
         process.leader.release();
         process.threads.forEach(thread -> thread.tracee.release());
         for (var thread : process.threads) {
-            thread.isGone = true;
+            thread.hasExited = true;
             if (thread.tracee != process.leader) {
                 thread.tracee.reap();
             }
@@ -288,12 +290,12 @@ final class ProcessTable {
     }
 
     private void closeFiles(GuestProcess process) {
-        process.threads.forEach(this::retire);
+        process.threads.forEach(this::retireThread);
         process.threads.clear();
         process.intervalTimers.values().forEach(IntervalTimer::cancel);
         process.deleteTimers();
         process.memory.release();
-        for (int number : process.descriptors.numbers()) {
+        for (int number : process.descriptors.openNumbers()) {
             process.descriptors.close(number);
         }
     }
@@ -308,7 +310,7 @@ final class ProcessTable {
     }
 
     /// Removes a process that has exited.
-    void forget(GuestProcess process) {
+    void removeExited(GuestProcess process) {
         processes.remove(process.id);
     }
 
@@ -317,13 +319,13 @@ final class ProcessTable {
     }
 
     /// A working directory follows a rename of itself or of an ancestor.
-    void renamed(String from, String to, boolean exchanges) {
+    void onRename(String from, String to, boolean exchanges) {
         for (var process : processes.values()) {
-            var directory = process.directory + "/";
+            var directory = process.workingDirectory + "/";
             if (directory.startsWith(from + "/")) {
-                process.directory = to + process.directory.substring(from.length());
+                process.workingDirectory = to + process.workingDirectory.substring(from.length());
             } else if (exchanges && directory.startsWith(to + "/")) {
-                process.directory = from + process.directory.substring(to.length());
+                process.workingDirectory = from + process.workingDirectory.substring(to.length());
             }
         }
     }
@@ -339,13 +341,13 @@ final class ProcessTable {
 
     /// The exit code of the first process as a shell reports it; empty while it runs.
     OptionalInt exitCode() {
-        return first.status.isEmpty()
-                ? first.status
-                : OptionalInt.of(exitCode(first.status.getAsInt()));
+        return first.waitStatus.isEmpty()
+                ? first.waitStatus
+                : OptionalInt.of(exitCode(first.waitStatus.getAsInt()));
     }
 
     private static int exitCode(int status) {
-        return (status & SIGNAL_BITS) == 0 ? status >> Byte.SIZE : SIGNALLED + status;
+        return (status & FATAL_SIGNAL_MASK) == 0 ? status >> Byte.SIZE : SIGNAL_EXIT_BASE + status;
     }
 
     Collection<GuestProcess> all() {

@@ -27,7 +27,7 @@ final class ProcessorTime {
     /// Runs an action once it has reached a value.
     ///
     /// @return cancels the action
-    Runnable at(long due, Runnable action) {
+    Runnable addAlarm(long due, Runnable action) {
         var alarm = new Alarm(due, action);
         alarms.add(alarm);
         return () -> alarms.remove(alarm);

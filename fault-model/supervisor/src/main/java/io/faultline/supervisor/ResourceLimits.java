@@ -15,7 +15,7 @@ final class ResourceLimits {
     static final long UNLIMITED = -1;
 
     /// `/proc/sys/fs/nr_open`.
-    static final long MOST_DESCRIPTORS = 1 << 20;
+    static final long MAX_DESCRIPTORS = 1 << 20;
 
     private final Map<Resource, Limit> limits = new EnumMap<>(Resource.class);
 
@@ -35,17 +35,17 @@ final class ResourceLimits {
         }
         if (resource == Resource.RLIMIT_NOFILE) {
             return new Limit(
-                    DescriptorTable.DEFAULT_LIMIT, DescriptorTable.DEFAULT_LIMIT, MOST_DESCRIPTORS);
+                    DescriptorTable.DEFAULT_LIMIT, DescriptorTable.DEFAULT_LIMIT, MAX_DESCRIPTORS);
         }
         long soft =
                 resource == Resource.RLIMIT_STACK
-                        ? GuestLauncher.STACK
+                        ? GuestLauncher.STACK_LIMIT_BYTES
                         : resource == Resource.RLIMIT_CORE ? 0 : UNLIMITED;
         return new Limit(soft, UNLIMITED, UNLIMITED);
     }
 
     /// The soft limit; [Long#MAX_VALUE] if there is none.
-    long soft(Resource resource) {
+    long softLimit(Resource resource) {
         return get(resource).soft < 0 ? Long.MAX_VALUE : get(resource).soft;
     }
 

@@ -14,18 +14,18 @@ record SchedulingCalls(Kernel kernel) {
     private static final int SCHED_RR = 2;
 
     /// `SCHED_OTHER`, `SCHED_BATCH` and `SCHED_IDLE`, which any user may choose.
-    private static final Set<Integer> ORDINARY = Set.of(0, 3, 5);
+    private static final Set<Integer> UNPRIVILEGED_POLICIES = Set.of(0, 3, 5);
 
     private static final int SCHED_RESET_ON_FORK = 0x4000_0000;
-    private static final int HIGHEST_PRIORITY = 99;
-    private static final int LEAST_NICE = -20;
-    private static final int MOST_NICE = 19;
+    private static final int MAX_PRIORITY = 99;
+    private static final int MIN_NICE = -20;
+    private static final int MAX_NICE = 19;
     private static final int PRIO_PROCESS = 0;
     private static final int PRIO_USER = 2;
-    private static final long ALL_PROCESSORS = (1 << MachineCalls.PROCESSORS) - 1;
+    private static final long ALL_PROCESSORS = (1 << MachineCalls.PROCESSOR_COUNT) - 1;
 
     /// What a process has set.
-    record Settings(int policy, int nice, long processors) {
+    record Settings(int policy, int nice, long affinityMask) {
         static final Settings DEFAULT = new Settings(0, 0, ALL_PROCESSORS);
     }
 
@@ -33,15 +33,15 @@ record SchedulingCalls(Kernel kernel) {
     ///   `init`
     private GuestProcess target(InterceptedCall call, int id) {
         ErrnoException.failIf(id < 0, Errno.EINVAL);
-        return id == 0 || id == ProcessTable.INIT
+        return id == 0 || id == ProcessTable.INIT_PID
                 ? call.process
                 : kernel.processes().thread(id).process;
     }
 
     /// As `prlimit(2)`.
-    long limit(InterceptedCall call, int id, int number, long wanted, long previous) {
+    long prlimit(InterceptedCall call, int id, int number, long wanted, long previous) {
         ErrnoException.failIf(id < 0, Errno.ESRCH);
-        ErrnoException.failIf(id == ProcessTable.INIT, Errno.EPERM);
+        ErrnoException.failIf(id == ProcessTable.INIT_PID, Errno.EPERM);
         var process = target(call, id);
         var resource = kernel.lookUp(Resource.TABLE, number);
         var old = process.limits.get(resource);
@@ -50,7 +50,7 @@ record SchedulingCalls(Kernel kernel) {
                     resource,
                     call.memory.readLong(wanted),
                     call.memory.readLong(wanted + Long.BYTES));
-            long soft = process.limits.soft(resource);
+            long soft = process.limits.softLimit(resource);
             if (resource == Resource.RLIMIT_NOFILE) {
                 process.descriptors.setLimit((int) soft);
             } else if (resource == Resource.RLIMIT_AS
@@ -60,7 +60,7 @@ record SchedulingCalls(Kernel kernel) {
                 process.leader.setLimit(
                         resource,
                         resource == Resource.RLIMIT_STACK && soft == Long.MAX_VALUE
-                                ? GuestLauncher.STACK
+                                ? GuestLauncher.STACK_LIMIT_BYTES
                                 : process.limits.get(resource).soft());
             }
         }
@@ -76,7 +76,7 @@ record SchedulingCalls(Kernel kernel) {
 
     /// The raw call returns 20 minus the nice value.
     long getpriority(InterceptedCall call) {
-        return -LEAST_NICE - priorityTarget(call).scheduling.nice;
+        return -MIN_NICE - priorityTarget(call).scheduling.nice;
     }
 
     long setpriority(InterceptedCall call) {
@@ -84,8 +84,8 @@ record SchedulingCalls(Kernel kernel) {
         process.scheduling =
                 new Settings(
                         process.scheduling.policy,
-                        Math.clamp(call.intArg(2), LEAST_NICE, MOST_NICE),
-                        process.scheduling.processors);
+                        Math.clamp(call.intArg(2), MIN_NICE, MAX_NICE),
+                        process.scheduling.affinityMask);
         return 0;
     }
 
@@ -99,11 +99,11 @@ record SchedulingCalls(Kernel kernel) {
         int priority = call.memory.readInt(call.arg(2));
         ErrnoException.failIf(
                 priority < priorityBound(policy, 1)
-                        || priority > priorityBound(policy, HIGHEST_PRIORITY),
+                        || priority > priorityBound(policy, MAX_PRIORITY),
                 Errno.EINVAL);
-        ErrnoException.failIf(!ORDINARY.contains(policy), Errno.EPERM);
+        ErrnoException.failIf(!UNPRIVILEGED_POLICIES.contains(policy), Errno.EPERM);
         process.scheduling =
-                new Settings(policy, process.scheduling.nice, process.scheduling.processors);
+                new Settings(policy, process.scheduling.nice, process.scheduling.affinityMask);
         return 0;
     }
 
@@ -112,14 +112,16 @@ record SchedulingCalls(Kernel kernel) {
     }
 
     long priorityMax(InterceptedCall call) {
-        return priorityBound(call.intArg(0), HIGHEST_PRIORITY);
+        return priorityBound(call.intArg(0), MAX_PRIORITY);
     }
 
     private static int priorityBound(int policy, int ofRealTime) {
         ErrnoException.failIf(
-                policy != SCHED_FIFO && policy != SCHED_RR && !ORDINARY.contains(policy),
+                policy != SCHED_FIFO
+                        && policy != SCHED_RR
+                        && !UNPRIVILEGED_POLICIES.contains(policy),
                 Errno.EINVAL);
-        return ORDINARY.contains(policy) ? 0 : ofRealTime;
+        return UNPRIVILEGED_POLICIES.contains(policy) ? 0 : ofRealTime;
     }
 
     long getParam(InterceptedCall call) {
@@ -142,7 +144,7 @@ record SchedulingCalls(Kernel kernel) {
     long getAffinity(InterceptedCall call) {
         ErrnoException.failIf(call.intArg(1) < Long.BYTES, Errno.EINVAL);
         ErrnoException.failIf(call.intArg(0) < 0, Errno.ESRCH);
-        call.memory.writeLongs(call.arg(2), target(call, call.intArg(0)).scheduling.processors);
+        call.memory.writeLongs(call.arg(2), target(call, call.intArg(0)).scheduling.affinityMask);
         return Long.BYTES;
     }
 

@@ -9,9 +9,9 @@ import io.faultline.supervisor.ptrace.SharedPages;
 /// supervisor can intervene (`force_sig_info_to_task`).
 record SegfaultHandlers(Kernel kernel) {
     /// The size of the kernel's `struct sigaction`, and the offset of its flags.
-    private static final int ACTION_SIZE = 32;
+    private static final int SIGACTION_SIZE = 32;
 
-    private static final int FLAGS = 8;
+    private static final int FLAGS_OFFSET = 8;
     private static final long SIG_IGN = 1;
     private static final long SA_RESETHAND = 0x8000_0000L;
 
@@ -19,42 +19,43 @@ record SegfaultHandlers(Kernel kernel) {
     /// kernel, and takes no virtual time, as for any other signal.
     ///
     /// @return whether it is that call
-    boolean observe(GuestThread thread) {
+    boolean recordSigaction(GuestThread thread) {
         var registers = thread.tracee.registers();
         if (registers.callNumber() != SystemCall.RT_SIGACTION.number()) {
             return false;
         }
         if (registers.argument(1) != 0) {
-            var action = thread.tracee.memory().readMapped(registers.argument(1), ACTION_SIZE);
+            var action = thread.tracee.memory().readMapped(registers.argument(1), SIGACTION_SIZE);
             thread.process.segfaultAction = Abi.struct(action).getLong() == 0 ? null : action;
         }
         return true;
     }
 
     /// A real `SIGSEGV` is about to be delivered.
-    void delivered(GuestProcess process) {
+    void beforeDelivery(GuestProcess process) {
         if (process.segfaultAction != null
-                && (Abi.struct(process.segfaultAction).getLong(FLAGS) & SA_RESETHAND) != 0) {
+                && (Abi.struct(process.segfaultAction).getLong(FLAGS_OFFSET) & SA_RESETHAND) != 0) {
             process.segfaultAction = null;
         }
     }
 
     /// Undoes the reset, if the trap that has just been handled has caused one.
-    void restore(GuestThread thread) {
+    void restoreHandler(GuestThread thread) {
         var action = thread.process.segfaultAction;
         if (action == null || !kernel.signals().hasDefaultAction(thread, SignalDelivery.SIGSEGV)) {
             return;
         }
         var tracee = thread.tracee;
-        tracee.memory().write(SharedPages.SCRATCH, action);
-        tracee.executeAside(
+        tracee.memory().write(SharedPages.SCRATCH_ADDRESS, action);
+        tracee.executePreservingState(
                 SystemCall.RT_SIGACTION,
                 SignalDelivery.SIGSEGV,
-                SharedPages.SCRATCH,
+                SharedPages.SCRATCH_ADDRESS,
                 0,
                 Long.BYTES);
         if (Abi.struct(action).getLong() != SIG_IGN) {
-            tracee.setSignalMask(tracee.signalMask() | PendingSignals.bit(SignalDelivery.SIGSEGV));
+            tracee.setSignalMask(
+                    tracee.signalMask() | PendingSignals.maskBit(SignalDelivery.SIGSEGV));
         }
     }
 }

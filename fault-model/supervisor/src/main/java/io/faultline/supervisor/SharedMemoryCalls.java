@@ -21,10 +21,10 @@ final class SharedMemoryCalls {
     private static final int IPC_STAT = 2;
 
     /// The size of `struct shmid_ds`, and the offsets of its size and number of attachments.
-    private static final int STATUS_SIZE = 112;
+    private static final int SHMID_DS_SIZE = 112;
 
-    private static final int SIZE = 48;
-    private static final int ATTACHMENTS = 88;
+    private static final int SEGMENT_SIZE_OFFSET = 48;
+    private static final int ATTACH_COUNT_OFFSET = 88;
 
     private final Kernel kernel;
     private final MemoryCalls memory;
@@ -48,7 +48,7 @@ final class SharedMemoryCalls {
             }
         }
         ErrnoException.failIf(key != IPC_PRIVATE && !call.hasFlag(2, IPC_CREAT), Errno.ENOENT);
-        var file = kernel.files().anonymous();
+        var file = kernel.files().openAnonymous();
         file.retain();
         file.truncate(call.arg(1));
         segments.put(++lastId, new Segment(lastId, key, file));
@@ -78,7 +78,7 @@ final class SharedMemoryCalls {
         var region =
                 call.process
                         .memory
-                        .at(call.arg(0))
+                        .regionAt(call.arg(0))
                         .orElseThrow(() -> new ErrnoException(Errno.EINVAL));
         call.process.memory.remove(region.start(), region.end());
         return call.thread.tracee.execute(SystemCall.MUNMAP, region.start(), region.length());
@@ -95,10 +95,10 @@ final class SharedMemoryCalls {
                             .count();
             call.memory.write(
                     call.arg(2),
-                    Abi.struct(STATUS_SIZE)
+                    Abi.struct(SHMID_DS_SIZE)
                             .putInt(segment.key)
-                            .putLong(SIZE, segment.file.size())
-                            .putLong(ATTACHMENTS, attachments));
+                            .putLong(SEGMENT_SIZE_OFFSET, segment.file.size())
+                            .putLong(ATTACH_COUNT_OFFSET, attachments));
         } else {
             throw kernel.refuse(Facility.OTHER_SHMCTL_COMMANDS);
         }

@@ -6,44 +6,44 @@ import java.util.function.IntConsumer;
 /// Their output is discarded, and their crashes are not those of the program.
 final class SideCommand implements ProcessObserver {
 
-    private final IntConsumer exited;
+    private final IntConsumer onExit;
 
     /// Null until it has started.
     GuestProcess leader;
 
-    /// @param exited receives the exit code of its first process
-    SideCommand(IntConsumer exited) {
-        this.exited = exited;
+    /// @param onExit receives the exit code of its first process
+    SideCommand(IntConsumer onExit) {
+        this.onExit = onExit;
     }
 
-    void ended(GuestProcess process, int code) {
+    void onProcessEnded(GuestProcess process, int code) {
         if (process == leader) {
-            exited.accept(code);
+            onExit.accept(code);
         }
     }
 
     @Override
-    public ProcessObserver forked() {
+    public ProcessObserver onFork() {
         return this;
     }
 
     @Override
-    public void wrote(byte[] text, boolean isError) {
+    public void onOutput(byte[] text, boolean isError) {
         // Only its exit code counts.
     }
 
     @Override
-    public void openedSocket() {
+    public void onSocketOpened() {
         // It is no server.
     }
 
     @Override
-    public void exited(int code, boolean isFirst) {
+    public void onExit(int code, boolean isFirst) {
         // See ended.
     }
 
     @Override
-    public void killed(int signal) {
+    public void onKilled(int signal) {
         // See ended.
     }
 }

@@ -18,7 +18,7 @@ final class SignalDelivery {
     static final int SIGALRM = 14;
     static final int SIGCHLD = 17;
     static final int SIGXFSZ = 25;
-    static final int LAST = 64;
+    static final int MAX_SIGNAL = 64;
 
     private static final int SIGCONT = 18;
 
@@ -27,10 +27,10 @@ final class SignalDelivery {
     private static final int SIGWINCH = 28;
 
     private static final long IGNORED_BY_DEFAULT =
-            PendingSignals.bit(SIGCHLD)
-                    | PendingSignals.bit(SIGCONT)
-                    | PendingSignals.bit(SIGURG)
-                    | PendingSignals.bit(SIGWINCH);
+            PendingSignals.maskBit(SIGCHLD)
+                    | PendingSignals.maskBit(SIGCONT)
+                    | PendingSignals.maskBit(SIGURG)
+                    | PendingSignals.maskBit(SIGWINCH);
 
     private final Kernel kernel;
 
@@ -59,16 +59,16 @@ final class SignalDelivery {
         if (number == 0 || process.hasExited()) {
             return;
         }
-        if (number == SIGKILL && process.id == ProcessTable.INIT && signal.sender() != 0) {
+        if (number == SIGKILL && process.id == ProcessTable.INIT_PID && signal.senderPid() != 0) {
             return; // Only the engine can kill the first process of a container.
         }
         if (number == SIGKILL) {
-            kernel.processes().end(process, SIGKILL);
+            kernel.processes().terminate(process, SIGKILL);
             return;
         }
         var taker =
                 candidates.stream()
-                        .filter(it -> (it.signalMask() & PendingSignals.bit(number)) == 0)
+                        .filter(it -> (it.signalMask() & PendingSignals.maskBit(number)) == 0)
                         .findFirst();
         if (taker.isPresent() && !hasEffect(taker.get(), number)) {
             return;
@@ -76,29 +76,29 @@ final class SignalDelivery {
         int pid = process.leader.tid();
         if (taker.isPresent() || isForThread) {
             var thread = taker.orElse(candidates.getFirst());
-            if (thread.pending.add(signal)) {
-                kernel.real().call(SystemCall.TGKILL, pid, thread.tracee.tid(), number);
+            if (thread.pendingSignals.add(signal)) {
+                kernel.realSystem().call(SystemCall.TGKILL, pid, thread.tracee.tid(), number);
             }
-        } else if (process.pending.add(signal)) {
-            kernel.real().call(SystemCall.KILL, pid, number);
+        } else if (process.pendingSignals.add(signal)) {
+            kernel.realSystem().call(SystemCall.KILL, pid, number);
         }
         taker.filter(it ->
                         it.call != null
                                 && it.call.isRetry()
                                 && it.call.onSignal != InterceptedCall.OnSignal.WAIT)
                 .ifPresent(kernel.scheduler()::wake);
-        process.signalled.run();
-        kernel.scheduler().recheck();
+        process.signalListener.run();
+        kernel.scheduler().recheckBlockedCalls();
     }
 
     private boolean hasEffect(GuestThread thread, int number) {
         var state = realState(thread);
-        long bit = PendingSignals.bit(number);
+        long bit = PendingSignals.maskBit(number);
         if ((state.caught & bit) != 0) {
             return true;
         }
         if (((state.ignored | IGNORED_BY_DEFAULT) & bit) != 0
-                || thread.process.id == ProcessTable.INIT) {
+                || thread.process.id == ProcessTable.INIT_PID) {
             return false;
         }
         if (number >= Tracee.SIGSTOP && number <= SIGTTOU) {
@@ -110,12 +110,13 @@ final class SignalDelivery {
 
     /// Whether a process has set the action of a signal to `SIG_IGN`.
     boolean ignores(GuestProcess process, int number) {
-        return (realState(process.threads.getFirst()).ignored & PendingSignals.bit(number)) != 0;
+        return (realState(process.threads.getFirst()).ignored & PendingSignals.maskBit(number))
+                != 0;
     }
 
     boolean hasDefaultAction(GuestThread thread, int number) {
         var state = realState(thread);
-        return ((state.ignored | state.caught) & PendingSignals.bit(number)) == 0;
+        return ((state.ignored | state.caught) & PendingSignals.maskBit(number)) == 0;
     }
 
     /// Sends a thread the signal that its own call has caused, such as `SIGPIPE`.
@@ -125,66 +126,66 @@ final class SignalDelivery {
 
     /// Whether a signal would be delivered if the thread returned from its call.
     boolean isDeliverable(GuestThread thread) {
-        if (pending(thread) == 0 || (pending(thread) & ~thread.signalMask()) == 0) {
+        if (pendingMask(thread) == 0 || (pendingMask(thread) & ~thread.signalMask()) == 0) {
             return false;
         }
         var state = realState(thread); // Ignoring a signal discards it, without a stop.
-        thread.pending.retain(state.threadPending);
-        thread.process.pending.retain(state.processPending);
-        return (pending(thread) & ~thread.signalMask()) != 0;
+        thread.pendingSignals.retain(state.threadPending);
+        thread.process.pendingSignals.retain(state.processPending);
+        return (pendingMask(thread) & ~thread.signalMask()) != 0;
     }
 
-    static long pending(GuestThread thread) {
-        return thread.pending.mask() | thread.process.pending.mask();
+    static long pendingMask(GuestThread thread) {
+        return thread.pendingSignals.mask() | thread.process.pendingSignals.mask();
     }
 
     /// Handles a thread's signal-delivery stop.
     ///
     /// @return the signal to deliver; 0 for one from outside the simulation
-    int arrived(GuestThread thread, int number) {
+    int onDeliveryStop(GuestThread thread, int number) {
         if (number == SIGSEGV) {
-            kernel.segfaults().delivered(thread.process);
+            kernel.segfaultHandlers().beforeDelivery(thread.process);
         }
         if (number == 0 || thread.tracee.signalCode() > 0) {
             return number; // The processor has raised it.
         }
         var signal = take(thread, number);
         if (signal == null
-                || thread.process.id == ProcessTable.INIT && hasDefaultAction(thread, number)) {
+                || thread.process.id == ProcessTable.INIT_PID && hasDefaultAction(thread, number)) {
             return 0;
         }
-        thread.tracee.describeSignal(signal.encode());
+        thread.tracee.setSignalInfo(signal.encode());
         return number;
     }
 
     /// Takes a pending signal without delivering it, for `sigtimedwait` and `signalfd`.
     Optional<SignalInfo> accept(GuestThread thread, long wanted) {
-        long pending = pending(thread) & wanted;
+        long pending = pendingMask(thread) & wanted;
         if (pending == 0) {
             return Optional.empty();
         }
         int number = Long.numberOfTrailingZeros(pending) + 1;
-        long set = SharedPages.SCRATCH;
-        thread.tracee.memory().writeLongs(set, PendingSignals.bit(number), 0, 0);
+        long set = SharedPages.SCRATCH_ADDRESS;
+        thread.tracee.memory().writeLongs(set, PendingSignals.maskBit(number), 0, 0);
         thread.tracee.execute(SystemCall.RT_SIGTIMEDWAIT, set, 0, set + Long.BYTES, Long.BYTES);
         return Optional.of(take(thread, number));
     }
 
     private static SignalInfo take(GuestThread thread, int number) {
-        var signal = thread.pending.take(number);
-        return signal == null ? thread.process.pending.take(number) : signal;
+        var signal = thread.pendingSignals.take(number);
+        return signal == null ? thread.process.pendingSignals.take(number) : signal;
     }
 
     private RealState realState(GuestThread thread) {
-        var status = kernel.real().readText("/proc/" + thread.tracee.tid() + "/status");
+        var status = kernel.realSystem().readText("/proc/" + thread.tracee.tid() + "/status");
         return new RealState(
-                field(status, "SigPnd"),
-                field(status, "ShdPnd"),
-                field(status, "SigIgn"),
-                field(status, "SigCgt"));
+                statusField(status, "SigPnd"),
+                statusField(status, "ShdPnd"),
+                statusField(status, "SigIgn"),
+                statusField(status, "SigCgt"));
     }
 
-    private static long field(String status, String name) {
+    private static long statusField(String status, String name) {
         int from = status.indexOf("\n" + name + ":\t") + name.length() + 3;
         return Long.parseUnsignedLong(status, from, status.indexOf('\n', from), 16);
     }

@@ -15,24 +15,24 @@ final class SignalFile extends OpenFileDescription {
     SignalFile(GuestProcess process, int flags, Runnable listener) {
         super(flags | OpenFlags.READ_WRITE, listener);
         this.process = process;
-        var others = process.signalled;
-        process.signalled =
+        var others = process.signalListener;
+        process.signalListener =
                 () -> {
                     others.run();
-                    changed();
+                    recordModification();
                 };
     }
 
-    void watch(long signals) {
+    void setMask(long signals) {
         mask = signals;
-        changed();
+        recordModification();
     }
 
     @Override
-    public int ready() {
+    public int readyEvents() {
         for (var thread : process.threads) {
-            if ((SignalDelivery.pending(thread) & mask) != 0) {
-                return IN;
+            if ((SignalDelivery.pendingMask(thread) & mask) != 0) {
+                return POLLIN;
             }
         }
         return 0;

@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 
 /// A signal and its origin: the fields of `siginfo_t` that the simulation sets.
 ///
-/// @param sender a process id, 0 for the kernel, or the id of a timer
+/// @param senderPid a process id, 0 for the kernel, or the id of a timer
 /// @param status of a child, its exit code or fatal signal; of a timer, its value
-record SignalInfo(int number, int code, int sender, long status) {
+record SignalInfo(int number, int code, int senderPid, long status) {
     static final int SI_USER = 0;
     static final int SI_TIMER = -2;
     static final int SI_TKILL = -6;
@@ -24,8 +24,8 @@ record SignalInfo(int number, int code, int sender, long status) {
     }
 
     static SignalInfo ofChild(GuestProcess child) {
-        int status = child.status.getAsInt();
-        int signal = status & ProcessTable.SIGNAL_BITS;
+        int status = child.waitStatus.getAsInt();
+        int signal = status & ProcessTable.FATAL_SIGNAL_MASK;
         return signal == 0
                 ? new SignalInfo(SignalDelivery.SIGCHLD, CLD_EXITED, child.id, status >> Byte.SIZE)
                 : new SignalInfo(SignalDelivery.SIGCHLD, CLD_KILLED, child.id, signal);
@@ -33,22 +33,24 @@ record SignalInfo(int number, int code, int sender, long status) {
 
     /// As `siginfo_t`.
     ByteBuffer encode() {
-        return start().putInt(0)
-                .putInt(sender)
-                .putInt(code == SI_TIMER ? 0 : GuestLauncher.USER)
+        return encodeHeader()
+                .putInt(0)
+                .putInt(senderPid)
+                .putInt(code == SI_TIMER ? 0 : GuestLauncher.GUEST_USER_ID)
                 .putLong(status);
     }
 
     /// As `struct signalfd_siginfo`.
     ByteBuffer encodeForSignalfd() {
-        return start().putInt(sender)
-                .putInt(GuestLauncher.USER)
+        return encodeHeader()
+                .putInt(senderPid)
+                .putInt(GuestLauncher.GUEST_USER_ID)
                 .putInt(40, (int) status)
                 .putInt(44, (int) status)
                 .putLong(48, status);
     }
 
-    private ByteBuffer start() {
+    private ByteBuffer encodeHeader() {
         return Abi.struct(Tracee.SIGNAL_INFO_SIZE).putInt(number).putInt(0).putInt(code);
     }
 }

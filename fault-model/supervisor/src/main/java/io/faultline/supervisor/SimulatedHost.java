@@ -35,19 +35,19 @@ public interface SimulatedHost {
 
     /// Returns the processor time that the running thread owes for its program's start, or for the
     /// requests that it has read, and clears it.
-    long takeOwedWork();
+    long takePendingWork();
 
     /// Schedules a thread's step after work on the host's processors.
     ///
     /// @return ends the work early
-    Runnable compute(long nanos, Runnable step);
+    Runnable scheduleAfterWork(long nanos, Runnable step);
 
     /// Reports real processor time that guests have used.
-    void measured(long nanos);
+    void reportCpuTime(long nanos);
 
     /// Runs a task on the one platform thread that traces the host's guests, until
     /// [#releaseTracer].
-    void onTracer(Runnable task);
+    void runOnTracer(Runnable task);
 
     void releaseTracer();
 
@@ -66,19 +66,19 @@ public interface SimulatedHost {
     ///
     /// @param name its file name
     /// @param file its real path
-    ProcessObserver executed(String name, Path file);
+    ProcessObserver onExecute(String name, Path file);
 
-    /// Whether [#returned] is wanted.
+    /// Whether [#onCallReturned] is wanted.
     boolean tracesCalls();
 
-    void returned(TracedCall call);
+    void onCallReturned(TracedCall call);
 
     /// Reports that no thread can run until a message arrives or a timer expires.
-    void idle();
+    void onIdle();
 
     /// Reports, once for each boot, that a guest has asked for something that the supervisor does
     /// not simulate.
-    void refused(Feature feature);
+    void reportUnsupported(Feature feature);
 
     /// Ends the run, by throwing an exception.
     ///
@@ -88,5 +88,5 @@ public interface SimulatedHost {
     /// Reports that the first process has exited, which has ended all others.
     ///
     /// @param code 128 plus the number of the signal, if one has ended it
-    void exited(int code);
+    void onExit(int code);
 }

@@ -26,25 +26,26 @@ final class SocketAddresses {
     private static final int NETLINK_SIZE = 12;
 
     /// The 32 bits before an IPv4 address in its IPv6 form.
-    private static final int MAPPED = 0xFFFF;
+    private static final int IPV4_MAPPED_PREFIX = 0xFFFF;
 
     private SocketAddresses() {}
 
-    static short family(InterceptedCall call, long address) {
-        return call.memory.struct(address, Short.BYTES).getShort();
+    static short readFamily(InterceptedCall call, long address) {
+        return call.memory.readStruct(address, Short.BYTES).getShort();
     }
 
     /// The network has no IPv6, so an IPv6 socket has only the wildcard and the IPv4-mapped
     /// addresses, as in a container by default.
     ///
     /// @param errno for any other IPv6 address
-    static Address load(InterceptedCall call, InetSocket socket, long address, int errno) {
-        short family = family(call, address);
+    static Address readInetAddress(
+            InterceptedCall call, InetSocket socket, long address, int errno) {
+        short family = readFamily(call, address);
         ErrnoException.failIf(
                 family != AF_INET && (family != AF_INET6 || !socket.isIpv6()), Errno.EAFNOSUPPORT);
         var struct =
                 call.memory
-                        .struct(
+                        .readStruct(
                                 address,
                                 family == AF_INET ? INET_SIZE / 2 : INET6_SIZE - Integer.BYTES)
                         .order(ByteOrder.BIG_ENDIAN);
@@ -52,45 +53,45 @@ final class SocketAddresses {
         if (family == AF_INET) {
             return new Address(struct.getInt(4), port);
         }
-        boolean isMapped = struct.getInt(16) == MAPPED;
+        boolean isMapped = struct.getInt(16) == IPV4_MAPPED_PREFIX;
         ErrnoException.failIf(
                 struct.getLong(8) != 0 || !isMapped && struct.getLong(16) != 0, errno);
         return new Address(struct.getInt(20), port);
     }
 
     /// An address in the form of a socket's family.
-    static byte[] inet(InetSocket socket, Address address) {
+    static byte[] encodeInet(InetSocket socket, Address address) {
         var struct =
                 Abi.struct(socket.isIpv6() ? INET6_SIZE : INET_SIZE)
                         .putShort(socket.isIpv6() ? AF_INET6 : AF_INET)
                         .order(ByteOrder.BIG_ENDIAN)
                         .putShort((short) address.port());
         if (socket.isIpv6()) {
-            struct.position(16).putInt(address.host() == Address.ANY ? 0 : MAPPED);
+            struct.position(16).putInt(address.host() == Address.ANY ? 0 : IPV4_MAPPED_PREFIX);
         }
         return struct.putInt(address.host()).array();
     }
 
     /// A path, or an abstract name with its leading zero byte.
-    static String unixName(InterceptedCall call, long address, int length) {
+    static String readUnixName(InterceptedCall call, long address, int length) {
         ErrnoException.failIf(
-                length < Short.BYTES || length > UNIX_SIZE || family(call, address) != AF_UNIX,
+                length < Short.BYTES || length > UNIX_SIZE || readFamily(call, address) != AF_UNIX,
                 Errno.EINVAL);
         var name = GuestText.decode(call.memory.read(address + Short.BYTES, length - Short.BYTES));
         return name.indexOf(0) > 0 ? name.substring(0, name.indexOf(0)) : name;
     }
 
-    static byte[] netlink(int port) {
+    static byte[] encodeNetlink(int port) {
         return Abi.struct(NETLINK_SIZE).putInt(AF_NETLINK).putInt(port).array();
     }
 
-    static byte[] unix(String name) {
+    static byte[] encodeUnix(String name) {
         var bytes = GuestText.encode(name.isEmpty() || name.charAt(0) == 0 ? name : name + '\0');
         return Abi.struct(Short.BYTES + bytes.length).putShort(AF_UNIX).put(bytes).array();
     }
 
     /// Stores a value that is cut to the guest's buffer, and its whole length.
-    static void store(InterceptedCall call, long buffer, long length, byte[] value) {
+    static void writeTruncated(InterceptedCall call, long buffer, long length, byte[] value) {
         if (buffer != 0) {
             call.memory.write(
                     buffer,

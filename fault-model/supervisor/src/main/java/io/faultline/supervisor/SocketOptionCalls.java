@@ -24,15 +24,15 @@ import java.util.Arrays;
 /// integer options itself; this class converts the others.
 record SocketOptionCalls(Kernel kernel) {
     /// Half of `SOCK_MIN_SNDBUF` and `SOCK_MIN_RCVBUF`. Linux doubles the size that a program sets.
-    private static final int LEAST_SEND_BUFFER = 2304;
+    private static final int MIN_SEND_BUFFER = 2304;
 
-    private static final int LEAST_RECEIVE_BUFFER = 1152;
+    private static final int MIN_RECEIVE_BUFFER = 1152;
     private static final int TCP_INFO_SIZE = 232;
     private static final int CONGESTION_NAME_SIZE = 16;
     private static final long MICROSECOND = 1000;
 
     /// The offset of the group's IPv4 address in `struct group_req`.
-    private static final int GROUP_ADDRESS = 12;
+    private static final int GROUP_ADDRESS_OFFSET = 12;
 
     private SocketOption option(InterceptedCall call, GuestSocket socket, int otherLevel) {
         var option =
@@ -52,21 +52,21 @@ record SocketOptionCalls(Kernel kernel) {
         return option;
     }
 
-    private static int event(SocketOption option) {
+    private static int timeoutEvent(SocketOption option) {
         return option == SocketOption.SO_RCVTIMEO
-                ? OpenFileDescription.IN
-                : OpenFileDescription.OUT;
+                ? OpenFileDescription.POLLIN
+                : OpenFileDescription.POLLOUT;
     }
 
-    long set(InterceptedCall call) {
-        var socket = NetworkCalls.anySocket(call);
+    long setsockopt(InterceptedCall call) {
+        var socket = NetworkCalls.socketArgument(call);
         var option = option(call, socket, Errno.ENOPROTOOPT);
         switch (option.type()) {
             case READ_ONLY -> throw new ErrnoException(Errno.ENOPROTOOPT);
             case STRUCTURE -> setStructure(call, socket, option);
             case FLAG, INTEGER -> {
-                int value = integer(call, option);
-                if (option.support().fails() && value != option.initial()) {
+                int value = readIntOption(call, option);
+                if (option.support().fails() && value != option.defaultValue()) {
                     throw kernel.refuse(option);
                 }
                 socket.setOption(option, value);
@@ -76,7 +76,7 @@ record SocketOptionCalls(Kernel kernel) {
     }
 
     /// The value as the socket stores it. Options of IP may be a single byte.
-    private static int integer(InterceptedCall call, SocketOption option) {
+    private static int readIntOption(InterceptedCall call, SocketOption option) {
         if (option.level == SocketOption.Level.IP
                 && call.intArg(4) > 0
                 && call.intArg(4) < Integer.BYTES) {
@@ -93,15 +93,15 @@ record SocketOptionCalls(Kernel kernel) {
                     : Math.max(
                             value,
                             option == SocketOption.SO_SNDBUF
-                                    ? LEAST_SEND_BUFFER
-                                    : LEAST_RECEIVE_BUFFER);
+                                    ? MIN_SEND_BUFFER
+                                    : MIN_RECEIVE_BUFFER);
         }
         return value;
     }
 
     private static ByteBuffer argument(InterceptedCall call, int size) {
         ErrnoException.failIf(call.intArg(4) < size, Errno.EINVAL);
-        return call.memory.struct(call.arg(3), size);
+        return call.memory.readStruct(call.arg(3), size);
     }
 
     private void setStructure(InterceptedCall call, GuestSocket socket, SocketOption option) {
@@ -110,18 +110,19 @@ record SocketOptionCalls(Kernel kernel) {
                 long micros = argument(call, 2 * Long.BYTES).getLong(Long.BYTES);
                 ErrnoException.failIf(
                         micros < 0 || micros >= GuestClock.SECOND / MICROSECOND, Errno.EDOM);
-                long timeout = call.timeval(call.arg(3));
-                socket.setTimeout(event(option), timeout == InterceptedCall.FOREVER ? 0 : timeout);
+                long timeout = call.readTimeval(call.arg(3));
+                socket.setTimeout(
+                        timeoutEvent(option), timeout == InterceptedCall.FOREVER ? 0 : timeout);
             }
             case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP ->
-                    join(
+                    setGroupMembership(
                             socket,
                             argument(call, Long.BYTES).getInt(),
                             option == SocketOption.IP_ADD_MEMBERSHIP);
             case MCAST_JOIN_GROUP, MCAST_LEAVE_GROUP ->
-                    join(
+                    setGroupMembership(
                             socket,
-                            argument(call, 2 * Long.BYTES).getInt(GROUP_ADDRESS),
+                            argument(call, 2 * Long.BYTES).getInt(GROUP_ADDRESS_OFFSET),
                             option == SocketOption.MCAST_JOIN_GROUP);
             case TCP_CONGESTION -> argument(call, 1);
             case IP_OPTIONS -> ErrnoException.failIf(call.intArg(4) != 0, Errno.EINVAL);
@@ -130,22 +131,22 @@ record SocketOptionCalls(Kernel kernel) {
     }
 
     /// @param group in network byte order
-    private static void join(GuestSocket socket, int group, boolean joins) {
+    private static void setGroupMembership(GuestSocket socket, int group, boolean joins) {
         int address = Integer.reverseBytes(group);
         if (!(((InetSocket) socket).calls() instanceof UdpCalls udp)
                 || !Address.isMulticast(address)) {
             throw new ErrnoException(Errno.EINVAL);
         }
-        ErrnoException.check(udp.join(address, joins));
+        ErrnoException.check(udp.setMulticastMembership(address, joins));
     }
 
     long get(InterceptedCall call) {
-        var socket = NetworkCalls.anySocket(call);
+        var socket = NetworkCalls.socketArgument(call);
         var option = option(call, socket, Errno.EOPNOTSUPP);
         var value =
                 switch (option.type()) {
-                    case FLAG, INTEGER -> stored(socket, option);
-                    case READ_ONLY, STRUCTURE -> derived(socket, option);
+                    case FLAG, INTEGER -> storedValue(socket, option);
+                    case READ_ONLY, STRUCTURE -> derivedValue(socket, option);
                 };
         int room = call.memory.readInt(call.arg(4));
         ErrnoException.failIf(room < 0, Errno.EINVAL);
@@ -154,42 +155,42 @@ record SocketOptionCalls(Kernel kernel) {
         return 0;
     }
 
-    private static byte[] stored(GuestSocket socket, SocketOption option) {
+    private static byte[] storedValue(GuestSocket socket, SocketOption option) {
         int value = socket.option(option);
         if (option == SocketOption.SO_LINGER) {
-            return integers(value < 0 ? 0 : 1, Math.max(0, value));
+            return encodeInts(value < 0 ? 0 : 1, Math.max(0, value));
         }
         if (option == SocketOption.TCP_MAXSEG) {
-            return integers(((InetSocket) socket).tcp().info().segmentSize());
+            return encodeInts(((InetSocket) socket).tcp().info().segmentSize());
         }
-        return integers(
+        return encodeInts(
                 option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF
                         ? 2 * value
                         : value);
     }
 
-    private byte[] derived(GuestSocket socket, SocketOption option) {
+    private byte[] derivedValue(GuestSocket socket, SocketOption option) {
         return switch (option) {
-            case SO_TYPE -> integers(socket.socketType().code);
-            case SO_DOMAIN -> integers(socket.family().number());
+            case SO_TYPE -> encodeInts(socket.socketType().code);
+            case SO_DOMAIN -> encodeInts(socket.family().number());
             case SO_PROTOCOL ->
-                    integers(
+                    encodeInts(
                             socket instanceof InetSocket inet
                                     ? (inet.isStream()
                                                     ? SocketOption.Level.TCP
                                                     : SocketOption.Level.UDP)
                                             .number
                                     : 0);
-            case SO_ACCEPTCONN -> integers(socket.isListening() ? 1 : 0);
-            case SO_ERROR -> integers(socket.takeError());
-            case SO_SNDLOWAT -> integers(1);
-            case SO_INCOMING_NAPI_ID -> integers(0);
+            case SO_ACCEPTCONN -> encodeInts(socket.isListening() ? 1 : 0);
+            case SO_ERROR -> encodeInts(socket.takeError());
+            case SO_SNDLOWAT -> encodeInts(1);
+            case SO_INCOMING_NAPI_ID -> encodeInts(0);
             case SO_PEERCRED ->
-                    socket instanceof UnixSocket unix && unix.peerProcess() != 0
-                            ? peerCredentials(unix.peerProcess())
-                            : integers(0, -1, -1);
+                    socket instanceof UnixSocket unix && unix.peerPid() != 0
+                            ? peerCredentials(unix.peerPid())
+                            : encodeInts(0, -1, -1);
             case SO_RCVTIMEO, SO_SNDTIMEO -> {
-                long timeout = socket.timeout(event(option));
+                long timeout = socket.timeout(timeoutEvent(option));
                 yield Abi.struct(2 * Long.BYTES)
                         .putLong(timeout / GuestClock.SECOND)
                         .putLong(timeout % GuestClock.SECOND / MICROSECOND)
@@ -198,10 +199,10 @@ record SocketOptionCalls(Kernel kernel) {
             case IP_MTU -> {
                 var peer =
                         ((InetSocket) socket)
-                                .peer()
+                                .peerAddress()
                                 .orElseThrow(() -> new ErrnoException(Errno.ENOTCONN));
-                yield integers(
-                        NetworkInterface.towards(peer.host(), kernel.host().sockets().address())
+                yield encodeInts(
+                        NetworkInterface.forPeer(peer.host(), kernel.host().sockets().address())
                                 .mtu());
             }
             case IP_OPTIONS -> new byte[0];
@@ -219,17 +220,17 @@ record SocketOptionCalls(Kernel kernel) {
                 .put(0, (byte) info.state().number())
                 .put(2, (byte) info.retransmissions()) // tcpi_retransmits
                 .put(4, (byte) info.retransmissions()) // tcpi_backoff
-                .putInt(8, (int) (info.timeout() / MICROSECOND))
+                .putInt(8, (int) (info.retransmissionTimeoutNanos() / MICROSECOND))
                 .putInt(16, info.segmentSize()) // tcpi_snd_mss
                 .putInt(20, info.segmentSize()) // tcpi_rcv_mss
                 .putInt(24, info.segmentsInFlight()) // tcpi_unacked
-                .putInt(68, (int) (info.roundTrip() / MICROSECOND))
+                .putInt(68, (int) (info.roundTripNanos() / MICROSECOND))
                 .putInt(80, (int) (info.congestionWindow() / info.segmentSize()))
-                .putInt(144, (int) info.unsent())
+                .putInt(144, (int) info.unsentBytes())
                 .array();
     }
 
-    private static byte[] integers(int... values) {
+    private static byte[] encodeInts(int... values) {
         var bytes = Abi.struct(Integer.BYTES * values.length);
         bytes.asIntBuffer().put(values);
         return bytes.array();
@@ -238,6 +239,6 @@ record SocketOptionCalls(Kernel kernel) {
     /// Those that the peer has now.
     private byte[] peerCredentials(int process) {
         var peer = kernel.processes().credentials(process);
-        return integers(process, peer.user().effective(), peer.group().effective());
+        return encodeInts(process, peer.user().effective(), peer.group().effective());
     }
 }

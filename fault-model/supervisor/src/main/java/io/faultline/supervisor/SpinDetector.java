@@ -18,27 +18,27 @@ import java.util.Set;
 /// machine makes no difference.
 final class SpinDetector {
     /// Linux counts in ticks of 10 ms, so this is the least that proves that the thread has run.
-    private static final Duration FIRST_PROBE = Duration.ofMillis(20);
+    private static final Duration FIRST_PROBE_DELAY = Duration.ofMillis(20);
 
     /// About ten times the cost of a single step.
-    private static final Duration COMPUTED_PER_STEP = Duration.ofNanos(250_000);
+    private static final Duration CPU_TIME_PER_STEP = Duration.ofNanos(250_000);
 
     private final Duration limit;
 
     /// The thread that runs its own code now, or null.
-    private GuestThread running;
+    private GuestThread runningThread;
 
-    private long runs;
-    private long seenRun;
+    private long runCount;
+    private long lastSeenRun;
     private long watchedRun;
-    private Duration usedBefore = Duration.ZERO;
-    private Duration nextProbe = FIRST_PROBE;
+    private Duration cpuTimeBaseline = Duration.ZERO;
+    private Duration nextProbe = FIRST_PROBE_DELAY;
 
     /// How long the thread had computed when its stop was requested.
-    private Duration computed = Duration.ZERO;
+    private Duration cpuTimeAtStop = Duration.ZERO;
 
     /// The longest cycle that was found on this host, in instructions.
-    private int knownCycle;
+    private int longestKnownCycle;
 
     private boolean isStopRequested;
     private boolean isAtLimit;
@@ -55,14 +55,14 @@ final class SpinDetector {
     Optional<PtraceStop> run(GuestThread thread, int signal) {
         var tracee = thread.tracee;
         synchronized (this) {
-            runs++;
+            runCount++;
             isAtLimit = false;
         }
-        boolean probes = thread.spins > 0 && signal == 0;
+        boolean probes = thread.consecutiveSpins > 0 && signal == 0;
         for (int pending = signal; ; pending = 0) {
             if (probes) {
                 var probe = new SpinProbe(tracee);
-                if (waits(thread, probe)) {
+                if (isBusyWaiting(thread, probe)) {
                     return Optional.empty();
                 }
                 if (probe.stop().isPresent()) {
@@ -74,19 +74,19 @@ final class SpinDetector {
             boolean wasRequested = setRunning(null);
             probes = stop.signal() == Tracee.SIGSTOP;
             if (wasRequested && stop.isIntercepted()) {
-                tracee.restart(); // The pending stop must not disturb the call.
+                tracee.restartCall(); // The pending stop must not disturb the call.
             } else if (!probes) {
                 return Optional.of(stop);
             }
         }
     }
 
-    private boolean waits(GuestThread thread, SpinProbe probe) {
+    private boolean isBusyWaiting(GuestThread thread, SpinProbe probe) {
         if (!thread.countingLoop.isEmpty()) {
             return probe.staysIn(thread.countingLoop);
         }
-        if (probe.findCycle(longestCycle(thread))) {
-            knownCycle = Math.max(knownCycle, probe.cycleLength());
+        if (probe.findCycle(maxCycleToProbe(thread))) {
+            longestKnownCycle = Math.max(longestKnownCycle, probe.cycleLength());
             return true;
         }
         thread.countingLoop =
@@ -99,18 +99,18 @@ final class SpinDetector {
 
     /// Single steps are slow, so a probe gets a tenth of the time that the thread has computed for.
     /// A longer cycle is found by a later probe, which makes no difference to the run.
-    private synchronized int longestCycle(GuestThread thread) {
-        return thread.spins > 0 || isAtLimit
-                ? SpinProbe.LONGEST
+    private synchronized int maxCycleToProbe(GuestThread thread) {
+        return thread.consecutiveSpins > 0 || isAtLimit
+                ? SpinProbe.MAX_CYCLE_LENGTH
                 : Math.clamp(
-                        computed.dividedBy(COMPUTED_PER_STEP),
-                        Math.min(knownCycle + 1, SpinProbe.LONGEST),
-                        SpinProbe.LONGEST);
+                        cpuTimeAtStop.dividedBy(CPU_TIME_PER_STEP),
+                        Math.min(longestKnownCycle + 1, SpinProbe.MAX_CYCLE_LENGTH),
+                        SpinProbe.MAX_CYCLE_LENGTH);
     }
 
     /// A thread makes a system call. If it had given way in a loop with a counter, that loop has
     /// proved to wait, and will give way at its first probe from now on.
-    static void leftLoop(GuestThread thread) {
+    static void onSystemCall(GuestThread thread) {
         if (!thread.countingLoop.isEmpty()
                 && !thread.process.waitingLoops.contains(thread.countingLoop)) {
             thread.process.waitingLoops.add(thread.countingLoop);
@@ -126,38 +126,38 @@ final class SpinDetector {
     private synchronized boolean setRunning(GuestThread thread) {
         boolean wasRequested = isStopRequested;
         isStopRequested = false;
-        running = thread;
+        runningThread = thread;
         return wasRequested;
     }
 
     /// Called periodically by the watchdog. Most runs are over before the next call, so only the
     /// second call in a run reads its processor time.
     synchronized void check() {
-        if (runs != seenRun) {
-            seenRun = runs;
-        } else if (running != null) {
-            ProcessHandle.of(running.process.leader.tid()).ifPresent(this::check);
+        if (runCount != lastSeenRun) {
+            lastSeenRun = runCount;
+        } else if (runningThread != null) {
+            ProcessHandle.of(runningThread.process.leader.tid()).ifPresent(this::check);
         }
     }
 
     private void check(ProcessHandle process) {
         var total = process.info().totalCpuDuration().orElse(Duration.ZERO);
-        if (runs != watchedRun) {
-            watchedRun = runs;
-            usedBefore = total;
-            nextProbe = FIRST_PROBE;
+        if (runCount != watchedRun) {
+            watchedRun = runCount;
+            cpuTimeBaseline = total;
+            nextProbe = FIRST_PROBE_DELAY;
         }
-        var used = total.minus(usedBefore);
+        var used = total.minus(cpuTimeBaseline);
         boolean isOver = used.compareTo(limit) > 0;
         if (isAtLimit && used.compareTo(nextProbe) >= 0) {
             hasKilled = true;
             process.destroyForcibly();
         } else if (!isAtLimit && (isOver || used.compareTo(nextProbe) >= 0)) {
             isAtLimit = isOver;
-            nextProbe = isOver ? used.plus(FIRST_PROBE) : used.multipliedBy(2);
-            computed = used;
+            nextProbe = isOver ? used.plus(FIRST_PROBE_DELAY) : used.multipliedBy(2);
+            cpuTimeAtStop = used;
             isStopRequested = true;
-            running.tracee.requestStop();
+            runningThread.tracee.requestStop();
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// boot of the host; its processes end together, as in a container.
 ///
 /// Linux accepts `ptrace` requests only from the thread that has attached, and kills the guests
-/// when that thread ends. So all kernel code runs [on the tracer][SimulatedHost#onTracer].
+/// when that thread ends. So all kernel code runs [on the tracer][SimulatedHost#runOnTracer].
 public final class Supervisor {
     private final SimulatedHost host;
     private final Runnable stopWatching;
@@ -43,16 +43,16 @@ public final class Supervisor {
         this.host = host;
         stopWatching = Watchdog.watch(spins::check);
         try {
-            onTracer(() -> {
+            runOnTracer(() -> {
                 affinity = ProcessorAffinity.acquire();
                 kernel =
                         new Kernel(
                                 host,
-                                new GuestScheduler.Tracing(this::entering, spins, affinity),
+                                new GuestScheduler.Tracing(this::asKernelTask, spins, affinity),
                                 command,
                                 files,
                                 defaults);
-                kernel.processes().startFirst(command);
+                kernel.processes().startFirstProcess(command);
             });
         } catch (RuntimeException e) {
             kill();
@@ -61,19 +61,19 @@ public final class Supervisor {
     }
 
     /// Why this machine cannot run native programs, and the remedy; empty if it can.
-    public static Optional<String> obstacle() {
+    public static Optional<String> unsupportedReason() {
         if (!Abi.isNative()) {
             return Optional.of(
                     "native programs need Linux on %s, but this is %s on %s"
                             .formatted(
                                     Architecture.all().stream()
-                                            .map(it -> it.names().display())
+                                            .map(it -> it.names().displayName())
                                             .collect(Collectors.joining(" or ")),
                                     System.getProperty("os.name"),
                                     System.getProperty("os.arch")));
         }
         try {
-            SelfTest.run(CallTable.HARMLESS);
+            SelfTest.run(CallTable.NOT_INTERCEPTED);
             return Optional.empty();
         } catch (GuestLauncher.DeniedException e) {
             return Optional.of(e.getMessage());
@@ -82,30 +82,30 @@ public final class Supervisor {
         }
     }
 
-    private Runnable entering(Runnable action) {
+    private Runnable asKernelTask(Runnable action) {
         Runnable task =
                 () -> {
                     kernel.clock().synchronize();
                     action.run();
                 };
-        return () -> enter(task);
+        return () -> runKernelTask(task);
     }
 
     /// Runs kernel code, unless the processes have ended.
-    private void enter(Runnable task) {
+    private void runKernelTask(Runnable task) {
         if (!isClosed) {
-            onTracer(task);
+            runOnTracer(task);
             var code = kernel.processes().exitCode();
             if (code.isPresent() && !isClosed) {
                 kill();
-                host.exited(code.getAsInt());
+                host.onExit(code.getAsInt());
             }
         }
     }
 
-    private void onTracer(Runnable task) {
+    private void runOnTracer(Runnable task) {
         try {
-            host.onTracer(task);
+            host.runOnTracer(task);
         } catch (RealSystem.ExhaustedException e) {
             host.abort(e.getMessage());
         }
@@ -131,23 +131,27 @@ public final class Supervisor {
     public Runnable execute(List<String> arguments, IntConsumer exited) {
         var side = new SideCommand(exited);
         kernel.scheduler()
-                .after(0, () -> kernel.processes().startBeside(command.beside(arguments), side));
+                .after(
+                        0,
+                        () ->
+                                kernel.processes()
+                                        .startSideCommand(command.sideCommand(arguments), side));
         return () -> kernel.scheduler().after(0, () -> kernel.processes().kill(side));
     }
 
     /// The real-time clock was set, so deadlines on it have moved.
-    public void clockChanged() {
+    public void onClockSet() {
         if (!isClosed) {
             kernel.scheduler().recheckRealtimeDeadlines();
             var timers = kernel.clock().realtimeTimers();
             if (!timers.isEmpty()) {
                 kernel.scheduler()
-                        .after(0, () -> List.copyOf(timers).forEach(IntervalTimer::clockWasSet));
+                        .after(0, () -> List.copyOf(timers).forEach(IntervalTimer::handleClockSet));
             }
         }
     }
 
-    public boolean isOver() {
+    public boolean hasEnded() {
         return isClosed;
     }
 
@@ -166,7 +170,7 @@ public final class Supervisor {
             isClosed = true;
             stopWatching.run();
             try {
-                host.onTracer(() -> {
+                host.runOnTracer(() -> {
                     if (affinity != null) {
                         affinity.release();
                     }

@@ -20,12 +20,12 @@ enum SystemFile {
             _ ->
                     "root:x:0:0::/root:/bin/sh\nservice:x:%1$s:%1$s::/:/bin/sh\n%2$s\n"
                             .formatted(
-                                    GuestLauncher.USER,
+                                    GuestLauncher.GUEST_USER_ID,
                                     "nobody:x:65534:65534::/nonexistent:/usr/sbin/nologin")),
     GROUP(
             "/etc/group",
             SUPPORTED,
-            _ -> "root:x:0:\nservice:x:" + GuestLauncher.USER + ":\nnogroup:x:65534:\n"),
+            _ -> "root:x:0:\nservice:x:" + GuestLauncher.GUEST_USER_ID + ":\nnogroup:x:65534:\n"),
     NSSWITCH(
             "/etc/nsswitch.conf",
             SUPPORTED,
@@ -49,12 +49,9 @@ enum SystemFile {
     MACHINE_ID("/etc/machine-id", SUPPORTED, SystemTexts::machineId),
     MTAB("/etc/mtab", SUPPORTED, _ -> SystemTexts.MOUNTS),
     MOUNTS("/proc/mounts", SUPPORTED, _ -> SystemTexts.MOUNTS),
-    CPUINFO(
-            "/proc/cpuinfo",
-            partial("two processors, without flags"),
-            _ -> SystemTexts.processors()),
-    MEMINFO("/proc/meminfo", partial("4 GB, of which half is free"), _ -> SystemTexts.memory()),
-    STAT("/proc/stat", partial("no load or usage is counted"), SystemTexts::statistics),
+    CPUINFO("/proc/cpuinfo", partial("two processors, without flags"), _ -> SystemTexts.cpuInfo()),
+    MEMINFO("/proc/meminfo", partial("4 GB, of which half is free"), _ -> SystemTexts.memInfo()),
+    STAT("/proc/stat", partial("no load or usage is counted"), SystemTexts::procStat),
     UPTIME(
             "/proc/uptime",
             SUPPORTED,
@@ -68,7 +65,10 @@ enum SystemFile {
             partial("no load or usage is counted"),
             _ -> "pgpgin 0\npgpgout 0\npswpin 0\npswpout 0\n"),
     DISKSTATS("/proc/diskstats", partial("no load or usage is counted"), _ -> ""),
-    VERSION("/proc/version", SUPPORTED, _ -> "Linux version " + MachineCalls.RELEASE + " #1 SMP\n"),
+    VERSION(
+            "/proc/version",
+            SUPPORTED,
+            _ -> "Linux version " + MachineCalls.KERNEL_RELEASE + " #1 SMP\n"),
     CMDLINE("/proc/cmdline", SUPPORTED, _ -> "\n"),
     FILESYSTEMS("/proc/filesystems", SUPPORTED, _ -> "nodev\tproc\nnodev\ttmpfs\n\txfs\n"),
     CGROUPS("/proc/cgroups", SUPPORTED, _ -> "#subsys_name\thierarchy\tnum_cgroups\tenabled\n"),
@@ -76,20 +76,20 @@ enum SystemFile {
     NET_TCP(
             "/proc/net/tcp",
             partial("only sockets that a process has open"),
-            kernel -> SystemTexts.sockets(kernel, true, false)),
+            kernel -> SystemTexts.socketTable(kernel, true, false)),
     NET_TCP6(
             "/proc/net/tcp6",
             partial("only sockets that a process has open"),
-            kernel -> SystemTexts.sockets(kernel, true, true)),
-    NET_UDP("/proc/net/udp", SUPPORTED, kernel -> SystemTexts.sockets(kernel, false, false)),
-    NET_UDP6("/proc/net/udp6", SUPPORTED, kernel -> SystemTexts.sockets(kernel, false, true)),
+            kernel -> SystemTexts.socketTable(kernel, true, true)),
+    NET_UDP("/proc/net/udp", SUPPORTED, kernel -> SystemTexts.socketTable(kernel, false, false)),
+    NET_UDP6("/proc/net/udp6", SUPPORTED, kernel -> SystemTexts.socketTable(kernel, false, true)),
     NET_ROUTE("/proc/net/route", SUPPORTED, _ -> SystemTexts.ROUTES),
     NET_DEV("/proc/net/dev", partial("no load or usage is counted"), _ -> SystemTexts.DEVICES),
     NET_IF_INET6("/proc/net/if_inet6", SUPPORTED, _ -> ""),
     BOOT_ID("/proc/sys/kernel/random/boot_id", SUPPORTED, kernel -> kernel.systemFiles().bootId()),
     RANDOM_UUID("/proc/sys/kernel/random/uuid", SUPPORTED, SystemTexts::randomUuid),
     KERNEL_HOSTNAME("/proc/sys/kernel/hostname", SUPPORTED, kernel -> kernel.host().name() + "\n"),
-    OSRELEASE("/proc/sys/kernel/osrelease", SUPPORTED, _ -> MachineCalls.RELEASE + "\n"),
+    OSRELEASE("/proc/sys/kernel/osrelease", SUPPORTED, _ -> MachineCalls.KERNEL_RELEASE + "\n"),
     OSTYPE("/proc/sys/kernel/ostype", "Linux"),
     PID_MAX("/proc/sys/kernel/pid_max", "4194304"),
     THREADS_MAX("/proc/sys/kernel/threads-max", "32768"),
@@ -98,9 +98,9 @@ enum SystemFile {
     CORE_PATTERN("/proc/sys/kernel/core_pattern", "core"),
     FIPS_ENABLED("/proc/sys/crypto/fips_enabled", 0),
     FILE_MAX("/proc/sys/fs/file-max", "1048576"),
-    NR_OPEN("/proc/sys/fs/nr_open", ResourceLimits.MOST_DESCRIPTORS),
-    PIPE_MAX_SIZE("/proc/sys/fs/pipe-max-size", Pipe.LARGEST_CAPACITY),
-    MAX_QUEUED_EVENTS("/proc/sys/fs/inotify/max_queued_events", Inotify.LONGEST_QUEUE),
+    NR_OPEN("/proc/sys/fs/nr_open", ResourceLimits.MAX_DESCRIPTORS),
+    PIPE_MAX_SIZE("/proc/sys/fs/pipe-max-size", Pipe.MAX_CAPACITY),
+    MAX_QUEUED_EVENTS("/proc/sys/fs/inotify/max_queued_events", Inotify.MAX_QUEUED_EVENTS),
     MAX_USER_WATCHES("/proc/sys/fs/inotify/max_user_watches", "65536"),
     OVERCOMMIT_MEMORY("/proc/sys/vm/overcommit_memory", 1),
     MAX_MAP_COUNT("/proc/sys/vm/max_map_count", "262144"),
@@ -112,22 +112,22 @@ enum SystemFile {
     WMEM_MAX("/proc/sys/net/core/wmem_max", "212992"),
     IP_LOCAL_PORT_RANGE("/proc/sys/net/ipv4/ip_local_port_range", "32768\t60999"),
     TCP_RETRIES2("/proc/sys/net/ipv4/tcp_retries2", 15),
-    TCP_SYN_RETRIES("/proc/sys/net/ipv4/tcp_syn_retries", SocketOption.TCP_SYNCNT.initial()),
+    TCP_SYN_RETRIES("/proc/sys/net/ipv4/tcp_syn_retries", SocketOption.TCP_SYNCNT.defaultValue()),
     TCP_KEEPALIVE_TIME(
-            "/proc/sys/net/ipv4/tcp_keepalive_time", SocketOption.TCP_KEEPIDLE.initial()),
+            "/proc/sys/net/ipv4/tcp_keepalive_time", SocketOption.TCP_KEEPIDLE.defaultValue()),
     TCP_KEEPALIVE_INTVL(
-            "/proc/sys/net/ipv4/tcp_keepalive_intvl", SocketOption.TCP_KEEPINTVL.initial()),
+            "/proc/sys/net/ipv4/tcp_keepalive_intvl", SocketOption.TCP_KEEPINTVL.defaultValue()),
     TCP_KEEPALIVE_PROBES(
-            "/proc/sys/net/ipv4/tcp_keepalive_probes", SocketOption.TCP_KEEPCNT.initial()),
+            "/proc/sys/net/ipv4/tcp_keepalive_probes", SocketOption.TCP_KEEPCNT.defaultValue()),
     TCP_FIN_TIMEOUT("/proc/sys/net/ipv4/tcp_fin_timeout", 60),
     TCP_FASTOPEN("/proc/sys/net/ipv4/tcp_fastopen", 0),
     TCP_RMEM("/proc/sys/net/ipv4/tcp_rmem", "4096\t131072\t6291456"),
     TCP_WMEM("/proc/sys/net/ipv4/tcp_wmem", "4096\t16384\t4194304"),
     BINDV6ONLY("/proc/sys/net/ipv6/bindv6only", 0),
     DISABLE_IPV6("/proc/sys/net/ipv6/conf/all/disable_ipv6", 1),
-    CPUS_ONLINE("/sys/devices/system/cpu/online", "0-" + (MachineCalls.PROCESSORS - 1)),
-    CPUS_POSSIBLE("/sys/devices/system/cpu/possible", "0-" + (MachineCalls.PROCESSORS - 1)),
-    CPUS_PRESENT("/sys/devices/system/cpu/present", "0-" + (MachineCalls.PROCESSORS - 1));
+    CPUS_ONLINE("/sys/devices/system/cpu/online", "0-" + (MachineCalls.PROCESSOR_COUNT - 1)),
+    CPUS_POSSIBLE("/sys/devices/system/cpu/possible", "0-" + (MachineCalls.PROCESSOR_COUNT - 1)),
+    CPUS_PRESENT("/sys/devices/system/cpu/present", "0-" + (MachineCalls.PROCESSOR_COUNT - 1));
 
     final Feature feature;
     final Function<Kernel, String> text;

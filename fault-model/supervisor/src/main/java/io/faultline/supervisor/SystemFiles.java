@@ -24,16 +24,16 @@ import java.util.stream.Stream;
 /// Provides a simulated host's devices (such as `/dev/null` and `/dev/urandom`) and its generated
 /// files in `/proc`, `/sys` and `/etc`.
 final class SystemFiles {
-    private static final String SELF = "/proc/self/";
-    private static final String DESCRIPTORS = SELF + "fd/";
+    private static final String PROC_SELF = "/proc/self/";
+    private static final String PROC_SELF_FD = PROC_SELF + "fd/";
     private static final Map<String, String> ALIASES =
             Map.of(
                     "/dev/stdin",
-                    DESCRIPTORS + 0,
+                    PROC_SELF_FD + 0,
                     "/dev/stdout",
-                    DESCRIPTORS + 1,
+                    PROC_SELF_FD + 1,
                     "/dev/stderr",
-                    DESCRIPTORS + 2);
+                    PROC_SELF_FD + 2);
 
     private static final List<String> DEVICES =
             List.of("/dev/full", "/dev/null", "/dev/random", "/dev/urandom", "/dev/zero");
@@ -46,10 +46,10 @@ final class SystemFiles {
                             "their defaults instead of any other file, as in a sandbox without"
                                     + " sysfs"));
     private static final Feature OTHER_PROC =
-            Feature.of("/proc/FILE", Support.optional(Errno.ENOENT).because("any other file"));
+            Feature.of("/proc/FILE", Support.optional(Errno.ENOENT).withReason("any other file"));
 
     /// The names that programs probe, and that an ordinary Linux may lack too.
-    private static final List<String> ABSENT =
+    private static final List<String> OPTIONAL_PATHS =
             List.of(
                     "/proc/device-tree",
                     "/proc/xen",
@@ -69,15 +69,15 @@ final class SystemFiles {
                             .collect(Collectors.toMap(it -> it.feature.name(), it -> it)));
 
     private final Kernel kernel;
-    private final ProcessFiles processes;
-    private final Map<String, String> defaults;
+    private final ProcessFiles processFiles;
+    private final Map<String, String> extraFileTexts;
     private String bootId;
 
-    /// @param defaults the text of further files, by absolute name
-    SystemFiles(Kernel kernel, Map<String, String> defaults) {
+    /// @param extraFileTexts the text of further files, by absolute name
+    SystemFiles(Kernel kernel, Map<String, String> extraFileTexts) {
         this.kernel = kernel;
-        this.processes = new ProcessFiles(kernel);
-        this.defaults = defaults;
+        this.processFiles = new ProcessFiles(kernel);
+        this.extraFileTexts = extraFileTexts;
     }
 
     /// All files, for the reference page.
@@ -95,7 +95,7 @@ final class SystemFiles {
         return Stream.of(
                         DEVICES,
                         FILES.keySet().stream().filter(this::isSystemFile).toList(),
-                        defaults.keySet())
+                        extraFileTexts.keySet())
                 .flatMap(Collection::stream)
                 .filter(it ->
                         it.startsWith(directory + "/") && it.lastIndexOf('/') == directory.length())
@@ -119,10 +119,10 @@ final class SystemFiles {
     }
 
     private Optional<ProcessFiles.Entry> entry(GuestProcess process, String name) {
-        return processes.entry(
+        return processFiles.entry(
                 process,
                 name.startsWith("/dev/fd")
-                        ? SELF + name.substring("/dev/".length())
+                        ? PROC_SELF + name.substring("/dev/".length())
                         : ALIASES.getOrDefault(name, name));
     }
 
@@ -138,61 +138,61 @@ final class SystemFiles {
         }
         return entry(process, name)
                 .flatMap(it ->
-                        processes
+                        processFiles
                                 .linkTarget(it)
                                 .or(() -> it.descriptor().map(OpenFileDescription::linkText)));
     }
 
     /// The file to which a link in `/proc` points; any other path unchanged.
     String followLink(GuestProcess process, String path) {
-        return entry(process, path).flatMap(processes::linkTarget).orElse(path);
+        return entry(process, path).flatMap(processFiles::linkTarget).orElse(path);
     }
 
     /// Empty if the name is not that of a device or generated file.
     Optional<OpenFileDescription> open(GuestProcess process, String name, int flags) {
         return switch (name) {
-            case "/dev/null" -> Optional.of(Device.reading(flags, _ -> new byte[0]));
+            case "/dev/null" -> Optional.of(Device.withSource(flags, _ -> new byte[0]));
             case NativeCommand.SDK_OUTPUT ->
                     Optional.of(Device.log(flags, kernel.host().openSdkOutput()));
             case "/dev/zero" -> Optional.of(Device.zero(flags));
             case "/dev/full" -> Optional.of(Device.full(flags));
             case "/dev/random", "/dev/urandom" ->
-                    Optional.of(Device.reading(flags, kernel::randomBytes));
+                    Optional.of(Device.withSource(flags, kernel::randomBytes));
             default ->
                     descriptor(process, name)
                             .or(() ->
                                     (flags & OpenFlags.ACCESS_MODE) == OpenFlags.READ_ONLY
-                                            ? generated(process, name)
+                                            ? openGenerated(process, name)
                                             : entry(process, name)
                                                     .filter(ProcessFiles::isWritable)
                                                     .map(_ ->
-                                                            Device.reading(
+                                                            Device.withSource(
                                                                     flags, _ -> new byte[0])));
         };
     }
 
-    private Optional<OpenFileDescription> generated(GuestProcess process, String name) {
-        if (defaults.containsKey(name) || isSystemFile(name)) {
+    private Optional<OpenFileDescription> openGenerated(GuestProcess process, String name) {
+        if (extraFileTexts.containsKey(name) || isSystemFile(name)) {
             return Optional.of(
                     new GeneratedFile(
-                            defaults.containsKey(name)
-                                    ? defaults.get(name)
+                            extraFileTexts.containsKey(name)
+                                    ? extraFileTexts.get(name)
                                     : FILES.get(name).text.apply(kernel)));
         }
         if (!isVirtual(name)) {
-            return entry(process, name).flatMap(processes::open);
+            return entry(process, name).flatMap(processFiles::open);
         }
         var entry = entry(process, name);
         if (entry.isPresent()) {
-            var rest = entry.get().rest();
+            var rest = entry.get().relativePath();
             return (rest + "/").startsWith("net/")
-                    ? generated(process, ProcessFiles.ROOT + "/" + rest)
-                    : processes.open(entry.get());
+                    ? openGenerated(process, ProcessFiles.ROOT + "/" + rest)
+                    : processFiles.open(entry.get());
         }
         var children =
                 Stream.concat(
                                 name.equals(ProcessFiles.ROOT)
-                                        ? processes.processes().stream()
+                                        ? processFiles.processNames().stream()
                                         : Stream.empty(),
                                 FILES.subMap(name + '/', name + (char) ('/' + 1)).keySet().stream()
                                         .map(it -> it.substring(name.length() + 1).split("/")[0])
@@ -224,13 +224,13 @@ final class SystemFiles {
         if (!isVirtual(name) || kernel.files().exists(location)) {
             return;
         }
-        ErrnoException.failIf(generated(process, name).isPresent(), Errno.EACCES);
+        ErrnoException.failIf(openGenerated(process, name).isPresent(), Errno.EACCES);
         if (name.startsWith("/sys")) {
             throw kernel.refuse(OTHER_SYS);
         }
         var general =
-                ProcessFiles.generalName(name)
-                        .filter(it -> ABSENT.stream().noneMatch(it::startsWith));
+                ProcessFiles.reportedName(name)
+                        .filter(it -> OPTIONAL_PATHS.stream().noneMatch(it::startsWith));
         throw general.map(it -> kernel.refuse(Feature.of(it, OTHER_PROC.support())))
                 .orElseGet(() -> new ErrnoException(Errno.ENOENT));
     }

@@ -75,7 +75,7 @@ Inter-|   Receive                                                |  Transmit
   eth0: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
 """;
 
-    private static final String PROCESSOR =
+    private static final String PROCESSOR_TEMPLATE =
             "processor\t: %1$s\n"
                     + "model name\t: Simulated processor\n"
                     + "cpu MHz\t\t: 1000.000\n"
@@ -84,14 +84,14 @@ Inter-|   Receive                                                |  Transmit
 
     private SystemTexts() {}
 
-    static String processors() {
-        return IntStream.range(0, MachineCalls.PROCESSORS)
-                .mapToObj(PROCESSOR::formatted)
+    static String cpuInfo() {
+        return IntStream.range(0, MachineCalls.PROCESSOR_COUNT)
+                .mapToObj(PROCESSOR_TEMPLATE::formatted)
                 .collect(Collectors.joining());
     }
 
-    static String memory() {
-        long kilobytes = MachineCalls.MEMORY >> 10;
+    static String memInfo() {
+        long kilobytes = MachineCalls.MEMORY_BYTES >> 10;
         return "MemTotal: %1$s kB\nMemFree: %2$s kB\nMemAvailable: %2$s kB\n"
                         .formatted(kilobytes, kilobytes / 2)
                 + Stream.of(
@@ -106,11 +106,11 @@ Inter-|   Receive                                                |  Transmit
                         .collect(Collectors.joining());
     }
 
-    static String statistics(Kernel kernel) {
+    static String procStat(Kernel kernel) {
         var idle = " 0".repeat(10) + "\n";
         return "cpu "
                 + idle
-                + IntStream.range(0, MachineCalls.PROCESSORS)
+                + IntStream.range(0, MachineCalls.PROCESSOR_COUNT)
                         .mapToObj(it -> "cpu" + it + idle)
                         .collect(Collectors.joining())
                 + "btime "
@@ -131,11 +131,11 @@ Inter-|   Receive                                                |  Transmit
     }
 
     /// The table of the bound TCP or UDP sockets of one address family.
-    static String sockets(Kernel kernel, boolean isStream, boolean isIpv6) {
+    static String socketTable(Kernel kernel, boolean isStream, boolean isIpv6) {
         var sockets =
                 kernel.processes().all().stream()
                         .flatMap(process ->
-                                IntStream.of(process.descriptors.numbers())
+                                IntStream.of(process.descriptors.openNumbers())
                                         .mapToObj(process.descriptors::get))
                         .filter(InetSocket.class::isInstance)
                         .map(InetSocket.class::cast)
@@ -143,7 +143,7 @@ Inter-|   Receive                                                |  Transmit
                         .filter(it ->
                                 it.isStream() == isStream
                                         && it.isIpv6() == isIpv6
-                                        && it.local().port() != 0)
+                                        && it.localAddress().port() != 0)
                         .toList();
         var text =
                 new StringBuilder(
@@ -156,7 +156,7 @@ Inter-|   Receive                                                |  Transmit
                             ? TcpInfo.State.LISTEN
                             : isStream
                                     ? socket.tcp().info().state()
-                                    : socket.peer().isPresent()
+                                    : socket.peerAddress().isPresent()
                                             ? TcpInfo.State.ESTABLISHED
                                             : TcpInfo.State.CLOSE;
             text.append(
@@ -165,12 +165,14 @@ Inter-|   Receive                                                |  Transmit
                             "%4d: %s %s %02X %08X:%08X 00:00000000 00000000 %5d        0 %d 1"
                                     + " 0000000000000000 100 0 0 10 0\n",
                             slot,
-                            hexadecimal(socket.local(), isIpv6),
-                            hexadecimal(socket.peer().orElse(new Address(Address.ANY, 0)), isIpv6),
+                            hexadecimal(socket.localAddress(), isIpv6),
+                            hexadecimal(
+                                    socket.peerAddress().orElse(new Address(Address.ANY, 0)),
+                                    isIpv6),
                             state.number(),
-                            socket.outgoing(),
+                            socket.outgoingBytes(),
                             socket.available(),
-                            GuestLauncher.USER,
+                            GuestLauncher.GUEST_USER_ID,
                             socket.inode()));
         }
         return text.toString();

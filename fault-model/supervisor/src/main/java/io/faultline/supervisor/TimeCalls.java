@@ -15,25 +15,25 @@ record TimeCalls(Kernel kernel) {
     private static final int CLOCK_THREAD_CPUTIME_ID = 3;
     private static final int CLOCK_REALTIME_COARSE = 5;
     private static final int CLOCK_TAI = 11;
-    private static final int PER_THREAD = 4;
+    private static final int PER_THREAD_CLOCK_BIT = 4;
     private static final int RUSAGE_CHILDREN = -1;
     private static final int RUSAGE_THREAD = 1;
     private static final int TIMEX_SIZE = 208;
-    private static final int TIMEX_TIME = 72;
+    private static final int TIMEX_TIME_OFFSET = 72;
     static final int RUSAGE_SIZE = 144;
     static final long CLOCK_TICK = 10_000_000;
 
     /// How long a thread sleeps in `sched_yield`, and when it polls the clock.
-    private static final long YIELD = 10_000;
+    private static final long YIELD_SLEEP_NANOS = 10_000;
 
-    private static final long SPIN = 1_000_000;
+    private static final long SPIN_SLEEP_NANOS = 1_000_000;
 
     /// The time that a clock counts; empty unless it is a CPU-time clock. A negative id is one from
     /// `clock_getcpuclockid` or `pthread_getcpuclockid`.
     Optional<ProcessorTime> processorTime(InterceptedCall call, int clock) {
         ErrnoException.failIf(clock > CLOCK_TAI, Errno.EINVAL);
         int id = clock < 0 ? ~(clock >> 3) : 0;
-        if (clock == CLOCK_THREAD_CPUTIME_ID || clock < 0 && (clock & PER_THREAD) != 0) {
+        if (clock == CLOCK_THREAD_CPUTIME_ID || clock < 0 && (clock & PER_THREAD_CLOCK_BIT) != 0) {
             return Optional.of(
                     id == 0
                             ? call.thread.cpu
@@ -97,41 +97,43 @@ record TimeCalls(Kernel kernel) {
     }
 
     long nanosleep(InterceptedCall call) {
-        return sleep(call.isRetry() ? call : call.timeout(call.timespec(call.arg(0))), call.arg(1));
+        return sleep(
+                call.isRetry() ? call : call.withTimeout(call.readTimespec(call.arg(0))),
+                call.arg(1));
     }
 
     long clockNanosleep(InterceptedCall call) {
         ErrnoException.failIf(processorTime(call, call.intArg(0)).isPresent(), Errno.EINVAL);
-        long time = call.timespec(call.arg(2));
+        long time = call.readTimespec(call.arg(2));
         return Flag.TIMER_ABSTIME.isIn(call.arg(1))
-                ? sleep(call.until(new Deadline(isRealtime(call.intArg(0)), time)), 0)
-                : sleep(call.timeout(time), call.arg(3));
+                ? sleep(call.withDeadline(new Deadline(isRealtime(call.intArg(0)), time)), 0)
+                : sleep(call.withTimeout(time), call.arg(3));
     }
 
     private long sleep(InterceptedCall call, long remaining) {
         if (remaining != 0) {
-            call.whenInterrupted =
+            call.onInterrupt =
                     () -> call.writeTimespec(remaining, kernel.clock().remaining(call.deadline));
         }
         return call.await(null, InterceptedCall.OnSignal.FAIL);
     }
 
     long schedYield(InterceptedCall call) {
-        return call.timeout(YIELD).await(null, InterceptedCall.OnSignal.WAIT);
+        return call.withTimeout(YIELD_SLEEP_NANOS).await(null, InterceptedCall.OnSignal.WAIT);
     }
 
     long clockSpin(InterceptedCall call) {
         if (!call.isRetry()) {
-            call.thread.charge(SPIN);
+            call.thread.chargeCpuTime(SPIN_SLEEP_NANOS);
         }
-        return call.timeout(SPIN).await(null, InterceptedCall.OnSignal.WAIT);
+        return call.withTimeout(SPIN_SLEEP_NANOS).await(null, InterceptedCall.OnSignal.WAIT);
     }
 
     /// Only reads: the clock is synchronised, with no error.
     long adjtimex(InterceptedCall call, long timex) {
         ErrnoException.failIf(call.memory.readInt(timex) != 0, Errno.EPERM);
         call.memory.write(timex, new byte[TIMEX_SIZE]);
-        call.writeTimeval(timex + TIMEX_TIME, kernel.clock().realtime());
+        call.writeTimeval(timex + TIMEX_TIME_OFFSET, kernel.clock().realtime());
         return 0;
     }
 }

@@ -13,17 +13,17 @@ import java.util.Optional;
 record TimerCalls(Kernel kernel, TimeCalls clocks) {
     private static final int SIGEV_NONE = 1;
     private static final int SIGEV_THREAD_ID = 4;
-    private static final int EVENT_SIZE = 20;
+    private static final int SIGEVENT_SIZE = 20;
     private static final int TIME_SIZE = 16;
     private static final int ITIMER_REAL = 0;
 
     /// The signals of `ITIMER_REAL`, `ITIMER_VIRTUAL` and `ITIMER_PROF`.
-    private static final List<Integer> SIGNALS = List.of(SignalDelivery.SIGALRM, 26, 27);
+    private static final List<Integer> ITIMER_SIGNALS = List.of(SignalDelivery.SIGALRM, 26, 27);
 
     record PosixTimer(boolean isRealtime, IntervalTimer timer) {}
 
     private IntervalTimer intervalTimer(GuestProcess process, int which) {
-        ErrnoException.failIf(which < 0 || which >= SIGNALS.size(), Errno.EINVAL);
+        ErrnoException.failIf(which < 0 || which >= ITIMER_SIGNALS.size(), Errno.EINVAL);
         return process.intervalTimers.computeIfAbsent(
                 which,
                 _ ->
@@ -35,7 +35,7 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
                                                 .send(
                                                         process,
                                                         SignalInfo.fromKernel(
-                                                                SIGNALS.get(which)))));
+                                                                ITIMER_SIGNALS.get(which)))));
     }
 
     long alarm(InterceptedCall call) {
@@ -46,8 +46,8 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
     }
 
     long setitimer(InterceptedCall call) {
-        long delay = call.arg(1) == 0 ? 0 : call.timeval(call.arg(1) + TIME_SIZE);
-        long period = delay == 0 ? 0 : call.timeval(call.arg(1));
+        long delay = call.arg(1) == 0 ? 0 : call.readTimeval(call.arg(1) + TIME_SIZE);
+        long period = delay == 0 ? 0 : call.readTimeval(call.arg(1));
         getitimer(call, call.arg(2));
         intervalTimer(call.process, call.intArg(0)).set(delay, period);
         return 0;
@@ -74,22 +74,23 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
 
     long timerfdSettime(InterceptedCall call) {
         var file = call.description(0, TimerFile.class, Errno.EINVAL);
-        set(call, file.timer, file.isRealtime);
+        setTimer(call, file.timer, file.isRealtime);
         file.restart(Flag.TFD_TIMER_CANCEL_ON_SET.isIn(call.arg(1)));
         return 0;
     }
 
     long timerfdGettime(InterceptedCall call) {
-        return store(call, call.description(0, TimerFile.class, Errno.EINVAL).timer, call.arg(1));
+        return writeTimerValue(
+                call, call.description(0, TimerFile.class, Errno.EINVAL).timer, call.arg(1));
     }
 
-    long create(InterceptedCall call) {
+    long timerCreate(InterceptedCall call) {
         var process = call.process;
-        int id = process.timers.isEmpty() ? 0 : process.timers.lastKey() + 1;
+        int id = process.posixTimers.isEmpty() ? 0 : process.posixTimers.lastKey() + 1;
         var event =
                 call.arg(1) == 0
-                        ? Abi.struct(EVENT_SIZE).putLong(id).putInt(SignalDelivery.SIGALRM)
-                        : call.memory.struct(call.arg(1), EVENT_SIZE);
+                        ? Abi.struct(SIGEVENT_SIZE).putLong(id).putInt(SignalDelivery.SIGALRM)
+                        : call.memory.readStruct(call.arg(1), SIGEVENT_SIZE);
         int notification = event.getInt(12);
         var signal =
                 new SignalInfo(
@@ -108,27 +109,27 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
                         _ -> {
                             if (thread.isEmpty()) {
                                 kernel.signals().send(process, signal);
-                            } else if (!thread.get().isGone) {
+                            } else if (!thread.get().hasExited) {
                                 kernel.signals().send(thread.get(), signal);
                             }
                         });
-        process.timers.put(id, new PosixTimer(TimeCalls.isRealtime(call.intArg(0)), timer));
+        process.posixTimers.put(id, new PosixTimer(TimeCalls.isRealtime(call.intArg(0)), timer));
         call.memory.writeInt(call.arg(2), id);
         return 0;
     }
 
-    long set(InterceptedCall call) {
+    long setTimer(InterceptedCall call) {
         var timer = posixTimer(call);
-        set(call, timer.timer, timer.isRealtime);
+        setTimer(call, timer.timer, timer.isRealtime);
         return 0;
     }
 
     /// `timer_settime` and `timerfd_settime` have the same arguments.
-    private void set(InterceptedCall call, IntervalTimer timer, boolean isRealtime) {
-        int flags = kernel.require(Flag.Group.TIMER, call.intArg(1));
-        long time = call.timespec(call.arg(2) + TIME_SIZE);
-        long period = call.timespec(call.arg(2));
-        store(call, timer, call.arg(3));
+    private void setTimer(InterceptedCall call, IntervalTimer timer, boolean isRealtime) {
+        int flags = kernel.requireSupportedFlags(Flag.Group.TIMER, call.intArg(1));
+        long time = call.readTimespec(call.arg(2) + TIME_SIZE);
+        long period = call.readTimespec(call.arg(2));
+        writeTimerValue(call, timer, call.arg(3));
         if (time != 0 && Flag.TIMER_ABSTIME.isIn(flags)) {
             timer.setAt(new Deadline(isRealtime, time), period);
         } else {
@@ -137,10 +138,10 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
     }
 
     long get(InterceptedCall call) {
-        return store(call, posixTimer(call).timer, call.arg(1));
+        return writeTimerValue(call, posixTimer(call).timer, call.arg(1));
     }
 
-    private static long store(InterceptedCall call, IntervalTimer timer, long result) {
+    private static long writeTimerValue(InterceptedCall call, IntervalTimer timer, long result) {
         if (result != 0) {
             call.writeTimespec(result, timer.interval());
             call.writeTimespec(result + TIME_SIZE, timer.remaining());
@@ -148,19 +149,19 @@ record TimerCalls(Kernel kernel, TimeCalls clocks) {
         return 0;
     }
 
-    long overrun(InterceptedCall call) {
+    long timerGetoverrun(InterceptedCall call) {
         posixTimer(call);
         return 0;
     }
 
-    long delete(InterceptedCall call) {
+    long timerDelete(InterceptedCall call) {
         posixTimer(call).timer.cancel();
-        call.process.timers.remove(call.intArg(0));
+        call.process.posixTimers.remove(call.intArg(0));
         return 0;
     }
 
     private static PosixTimer posixTimer(InterceptedCall call) {
-        var timer = call.process.timers.get(call.intArg(0));
+        var timer = call.process.posixTimers.get(call.intArg(0));
         ErrnoException.failIf(timer == null, Errno.EINVAL);
         return timer;
     }

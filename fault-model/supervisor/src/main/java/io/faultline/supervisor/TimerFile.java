@@ -13,7 +13,7 @@ final class TimerFile extends EventCounter {
     private boolean isCancelled;
 
     TimerFile(Kernel kernel, boolean isRealtime, int flags) {
-        super(0, false, flags, kernel.scheduler()::recheck);
+        super(0, false, flags, kernel.scheduler()::recheckBlockedCalls);
         this.isRealtime = isRealtime;
         timer = new IntervalTimer(kernel, Optional.empty(), this::add);
     }
@@ -26,13 +26,13 @@ final class TimerFile extends EventCounter {
         isCancelled = false;
         timer.onClockSet(() -> {
             isCancelled |= cancelsOnSet;
-            changed(IN);
+            recordModification(POLLIN);
         });
     }
 
     @Override
-    public int ready() {
-        return isCancelled ? IN : super.ready() & IN;
+    public int readyEvents() {
+        return isCancelled ? POLLIN : super.readyEvents() & POLLIN;
     }
 
     @Override
@@ -51,7 +51,7 @@ final class TimerFile extends EventCounter {
     }
 
     @Override
-    protected void closed() {
+    protected void onLastClose() {
         timer.cancel();
     }
 }

@@ -27,16 +27,16 @@ import java.util.zip.CRC32;
 /// descriptor is not ready.
 record TransferCalls(Kernel kernel) {
     /// Stands for the file offset of a description.
-    static final long CURRENT = -1;
+    static final long CURRENT_OFFSET = -1;
 
     /// How much is offered to a pipe or socket at once.
-    static final int STREAM_CHUNK = 1 << 18;
+    static final int STREAM_CHUNK_BYTES = 1 << 18;
 
     private static final int STANDARD_OUTPUT = 1;
     private static final int STANDARD_ERROR = 2;
 
     /// The alignment that `O_DIRECT` needs.
-    private static final int SECTOR = 512;
+    private static final int DIRECT_IO_ALIGNMENT = 512;
 
     /// Reads without taking descriptors, so any that arrive are closed.
     ///
@@ -57,7 +57,7 @@ record TransferCalls(Kernel kernel) {
             return failOrBlock(
                     call,
                     source,
-                    OpenFileDescription.IN,
+                    OpenFileDescription.POLLIN,
                     flags,
                     Errno.EAGAIN); // Too common for an exception.
         }
@@ -65,7 +65,7 @@ record TransferCalls(Kernel kernel) {
             requireAligned(file, buffers, file.position());
         }
         if (endsEarly(call, source) && source.available() == 0) {
-            return call.progress;
+            return call.bytesTransferred;
         }
         boolean isStream =
                 !(source instanceof GuestSocket socket) || socket.socketType() == SocketType.STREAM;
@@ -73,25 +73,25 @@ record TransferCalls(Kernel kernel) {
         try {
             byte[] bytes;
             do {
-                bytes = take(call, source, buffers.length() - call.progress, flags);
+                bytes = take(call, source, buffers.length() - call.bytesTransferred, flags);
                 if (!isStream || !Flag.MSG_TRUNC.isIn(flags) || source instanceof UnixSocket) {
-                    buffers.scatter(call.progress, bytes);
+                    buffers.scatter(call.bytesTransferred, bytes);
                 }
-                call.progress += bytes.length;
-            } while (wantsAll && bytes.length > 0 && call.progress < buffers.length());
+                call.bytesTransferred += bytes.length;
+            } while (wantsAll && bytes.length > 0 && call.bytesTransferred < buffers.length());
             return !isStream && Flag.MSG_TRUNC.isIn(flags)
                     ? ((GuestSocket) source).messageLength()
-                    : call.progress;
+                    : call.bytesTransferred;
         } catch (ErrnoException e) {
-            return failOrBlock(call, source, OpenFileDescription.IN, flags, e.errno());
+            return failOrBlock(call, source, OpenFileDescription.POLLIN, flags, e.errno());
         }
     }
 
     /// A socket that fails during a transfer keeps its error for the next call.
     private static boolean endsEarly(InterceptedCall call, OpenFileDescription description) {
-        return call.progress > 0
+        return call.bytesTransferred > 0
                 && description instanceof GuestSocket
-                && OpenFlags.has(description.ready(), OpenFileDescription.ERROR);
+                && OpenFlags.has(description.readyEvents(), OpenFileDescription.POLLERR);
     }
 
     private byte[] take(InterceptedCall call, OpenFileDescription source, int limit, int flags) {
@@ -109,11 +109,11 @@ record TransferCalls(Kernel kernel) {
             int flags,
             int errno) {
         if (errno == Errno.EPIPE
-                && event == OpenFileDescription.OUT
+                && event == OpenFileDescription.POLLOUT
                 && !Flag.MSG_NOSIGNAL.isIn(flags)) {
             kernel.signals().raise(call.thread, SignalDelivery.SIGPIPE);
         }
-        long result = call.progress > 0 ? call.progress : -errno;
+        long result = call.bytesTransferred > 0 ? call.bytesTransferred : -errno;
         if (errno != Errno.EAGAIN || !description.isBlocking() || Flag.MSG_DONTWAIT.isIn(flags)) {
             return result;
         }
@@ -134,7 +134,7 @@ record TransferCalls(Kernel kernel) {
             BooleanSupplier wakes,
             long onTimeout) {
         long timeout = description instanceof GuestSocket socket ? socket.timeout(event) : 0;
-        return call.timeout(timeout == 0 ? InterceptedCall.FOREVER : timeout)
+        return call.withTimeout(timeout == 0 ? InterceptedCall.FOREVER : timeout)
                 .await(
                         wakes,
                         timeout == 0
@@ -147,9 +147,9 @@ record TransferCalls(Kernel kernel) {
         ErrnoException.failIf(
                 OpenFlags.has(file.flags(), Abi.O_DIRECT)
                         && file.mount() != Mount.MEMORY
-                        && (offset % SECTOR != 0
+                        && (offset % DIRECT_IO_ALIGNMENT != 0
                                 || LongStream.of(buffers.ranges())
-                                        .anyMatch(it -> it % SECTOR != 0)),
+                                        .anyMatch(it -> it % DIRECT_IO_ALIGNMENT != 0)),
                 Errno.EINVAL);
     }
 
@@ -170,8 +170,8 @@ record TransferCalls(Kernel kernel) {
     }
 
     long preadv2(InterceptedCall call) {
-        int flags = kernel.require(Flag.Group.TRANSFER, call.intArg(5));
-        return call.arg(3) == CURRENT
+        int flags = kernel.requireSupportedFlags(Flag.Group.TRANSFER, call.intArg(5));
+        return call.arg(3) == CURRENT_OFFSET
                 ? read(call, GuestBuffers.vector(call), messageFlags(flags))
                 : readAt(call, GuestBuffers.vector(call));
     }
@@ -185,27 +185,29 @@ record TransferCalls(Kernel kernel) {
         var sink = call.description(0);
         ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
         if (sink instanceof OpenFile file) {
-            return writeFile(call, file, buffers, CURRENT, 0);
+            return writeFile(call, file, buffers, CURRENT_OFFSET, 0);
         }
         if (endsEarly(call, sink)) {
-            return call.progress;
+            return call.bytesTransferred;
         }
         try {
             do {
-                var data = traced(call, buffers.gather(call.progress, STREAM_CHUNK));
-                call.progress += observed(call, data, sink.write(data));
-            } while (call.progress < buffers.length());
-            return call.progress;
+                var data =
+                        traceChecksum(
+                                call, buffers.gather(call.bytesTransferred, STREAM_CHUNK_BYTES));
+                call.bytesTransferred += reportOutput(call, data, sink.write(data));
+            } while (call.bytesTransferred < buffers.length());
+            return call.bytesTransferred;
         } catch (ErrnoException e) {
-            return failOrBlock(call, sink, OpenFileDescription.OUT, flags, e.errno());
+            return failOrBlock(call, sink, OpenFileDescription.POLLOUT, flags, e.errno());
         }
     }
 
     /// Shows the process's observer what was written to standard output or standard error.
-    private static int observed(InterceptedCall call, byte[] data, int written) {
+    private static int reportOutput(InterceptedCall call, byte[] data, int written) {
         int descriptor = call.intArg(0);
         if (written > 0 && (descriptor == STANDARD_OUTPUT || descriptor == STANDARD_ERROR)) {
-            call.process.observer.wrote(
+            call.process.observer.onOutput(
                     written == data.length ? data : Arrays.copyOf(data, written),
                     descriptor == STANDARD_ERROR);
         }
@@ -228,22 +230,22 @@ record TransferCalls(Kernel kernel) {
     }
 
     long pwritev2(InterceptedCall call) {
-        int flags = kernel.require(Flag.Group.TRANSFER, call.intArg(5));
+        int flags = kernel.requireSupportedFlags(Flag.Group.TRANSFER, call.intArg(5));
         var buffers = GuestBuffers.vector(call);
-        if (call.arg(3) != CURRENT) {
+        if (call.arg(3) != CURRENT_OFFSET) {
             return writeAt(call, buffers, flags);
         }
         return call.description(0) instanceof OpenFile file
-                ? writeFile(call, file, buffers, CURRENT, flags)
+                ? writeFile(call, file, buffers, CURRENT_OFFSET, flags)
                 : write(call, buffers, messageFlags(flags));
     }
 
     private long writeFile(
             InterceptedCall call, OpenFile file, GuestBuffers buffers, long offset, int flags) {
         ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
-        requireAligned(file, buffers, offset == CURRENT ? file.position() : offset);
+        requireAligned(file, buffers, offset == CURRENT_OFFSET ? file.position() : offset);
         var data = buffers.gather(0, buffers.length());
-        return writeFile(call, file, data, offset, flags, count -> observed(call, data, count));
+        return writeFile(call, file, data, offset, flags, count -> reportOutput(call, data, count));
     }
 
     /// Writes to a file, and waits for the sync that its flags ask for. Linux appends even if an
@@ -258,27 +260,27 @@ record TransferCalls(Kernel kernel) {
             long offset,
             int flags,
             IntConsumer written) {
-        if (OpenFileCalls.stalls(kernel, call, file)) {
+        if (OpenFileCalls.stallIfCrashPoint(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
         }
         boolean appends =
                 OpenFlags.has(file.flags(), OpenFlags.APPEND) || Flag.RWF_APPEND.isIn(flags);
-        long from = appends ? file.size() : offset == CURRENT ? file.position() : offset;
+        long from = appends ? file.size() : offset == CURRENT_OFFSET ? file.position() : offset;
         if (data.length > 0) {
-            OpenFileCalls.requireSize(kernel, call, from + 1);
+            OpenFileCalls.requireWithinSizeLimit(kernel, call, from + 1);
         }
-        long room = call.process.limits.soft(Resource.RLIMIT_FSIZE) - from;
+        long room = call.process.limits.softLimit(Resource.RLIMIT_FSIZE) - from;
         int count =
                 data.length == 0
                         ? 0
                         : file.writeAt(
                                 from,
-                                traced(
+                                traceChecksum(
                                         call,
                                         room < data.length
                                                 ? Arrays.copyOf(data, (int) room)
                                                 : data));
-        if (offset == CURRENT) {
+        if (offset == CURRENT_OFFSET) {
             file.moveTo(from + count);
         }
         written.accept(count);
@@ -299,11 +301,11 @@ record TransferCalls(Kernel kernel) {
                         result -> kernel.scheduler().complete(call, result < 0 ? result : count));
     }
 
-    static byte[] traced(InterceptedCall call, byte[] data) {
-        if (call.details != null) {
+    static byte[] traceChecksum(InterceptedCall call, byte[] data) {
+        if (call.traceDetails != null) {
             var checksum = new CRC32();
             checksum.update(data);
-            call.details.add("data with CRC " + Long.toHexString(checksum.getValue()));
+            call.traceDetails.add("data with CRC " + Long.toHexString(checksum.getValue()));
         }
         return data;
     }

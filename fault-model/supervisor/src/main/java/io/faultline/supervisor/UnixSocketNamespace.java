@@ -17,7 +17,7 @@ final class UnixSocketNamespace {
     private final Kernel kernel;
 
     /// By abstract name, or by the inode number of the socket's file.
-    private final Map<Object, UnixSocket> bound = new HashMap<>(); // never iterated
+    private final Map<Object, UnixSocket> boundSockets = new HashMap<>(); // never iterated
 
     UnixSocketNamespace(Kernel kernel) {
         this.kernel = kernel;
@@ -28,17 +28,17 @@ final class UnixSocketNamespace {
         ErrnoException.failIf(!socket.name().isEmpty(), Errno.EINVAL);
         var name = wanted.isEmpty() ? "\0%05x".formatted(socket.inode()) : wanted;
         if (isPath(name)) {
-            var location = kernel.mounts().resolve(process.directory, name, false);
+            var location = kernel.mounts().resolve(process.workingDirectory, name, false);
             ErrnoException.failIf(kernel.files().exists(location), Errno.EADDRINUSE);
             kernel.files().makeNode(location, FileType.SOCKET, PERMISSIONS & ~process.umask);
         }
         var key = key(process, name);
-        ErrnoException.failIf(bound.putIfAbsent(key, socket) != null, Errno.EADDRINUSE);
-        socket.bind(name, () -> bound.remove(key));
+        ErrnoException.failIf(boundSockets.putIfAbsent(key, socket) != null, Errno.EADDRINUSE);
+        socket.bind(name, () -> boundSockets.remove(key));
     }
 
     UnixSocket find(GuestProcess process, String name) {
-        var socket = bound.get(key(process, name));
+        var socket = boundSockets.get(key(process, name));
         ErrnoException.failIf(socket == null, Errno.ECONNREFUSED);
         return socket;
     }
@@ -46,7 +46,7 @@ final class UnixSocketNamespace {
     private Object key(GuestProcess process, String name) {
         return isPath(name)
                 ? kernel.files()
-                        .stat(kernel.mounts().resolve(process.directory, name, true))
+                        .stat(kernel.mounts().resolve(process.workingDirectory, name, true))
                         .inode()
                 : name;
     }

@@ -35,11 +35,12 @@ class ObstacleTest {
     })
     void aDeniedCallIsNamedWithItsRemedy(SystemCall denied, long errno, String cause, String remedy)
             throws InterruptedException, ExecutionException {
-        assumeTrue(Supervisor.obstacle().isEmpty(), "the supervisor cannot run here anyway");
+        assumeTrue(
+                Supervisor.unsupportedReason().isEmpty(), "the supervisor cannot run here anyway");
         var obstacle =
                 new FutureTask<>(() -> {
                     deny(denied, errno);
-                    return Supervisor.obstacle();
+                    return Supervisor.unsupportedReason();
                 });
         new Thread(obstacle).start();
 
@@ -48,7 +49,7 @@ class ObstacleTest {
 
     private static void deny(SystemCall call, long errno) {
         try (var real = new RealSystem()) {
-            real.checked(SystemCall.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
+            real.checkedCall(SystemCall.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
             long program =
                     real.words(
                             4,
@@ -57,7 +58,7 @@ class ObstacleTest {
                             (long) call.number() << Integer.SIZE | SKIP_UNLESS_EQUAL,
                             RETURN_ERRNO | errno << Integer.SIZE,
                             RETURN_ALLOW);
-            real.checked(SystemCall.SECCOMP, SECCOMP_SET_MODE_FILTER, 0, program);
+            real.checkedCall(SystemCall.SECCOMP, SECCOMP_SET_MODE_FILTER, 0, program);
         }
     }
 }

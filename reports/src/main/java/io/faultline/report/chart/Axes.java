@@ -70,7 +70,7 @@ final class Axes {
         var labels = new ArrayList<Label>();
         for (double at = Math.ceil(from / unit) * unit; at <= to; at += unit) {
             double round = Math.rint(at / unit) * unit;
-            labels.add(new Label(round, scale.label(round)));
+            labels.add(new Label(round, scale.axisLabel(round)));
         }
         return labels;
     }

@@ -18,7 +18,7 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
 
     private static final int WIDTH = 760;
     private static final int HEIGHT = 260;
-    private static final int LABELS = 8;
+    private static final int AXIS_LABELS = 8;
     private static final double MARGIN = 0.04;
 
     /// @param times in nanoseconds, in any order; not empty
@@ -29,7 +29,7 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
     }
 
     /// The chart as a standalone SVG image, including its legend.
-    public String alone() {
+    public String standaloneSvg() {
         return FigureGraphics.alone(svg());
     }
 
@@ -44,10 +44,11 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
         double from = least - margin;
         double to = most + margin;
         var data = new XYSeriesCollection();
-        data.addSeries(shares(solid.name, solid.times, from, to));
-        data.addSeries(shares(dashed.name, dashed.times, from, to));
+        data.addSeries(cdfSeries(solid.name, solid.times, from, to));
+        data.addSeries(cdfSeries(dashed.name, dashed.times, from, to));
         var domain =
-                Axes.labelled(from, to, Axes.steps(from, to, LABELS, ValueUnit.TIME), Ink.MUTED);
+                Axes.labelled(
+                        from, to, Axes.steps(from, to, AXIS_LABELS, ValueUnit.TIME), Ink.MUTED);
         domain.setInverted(false);
         var range =
                 Axes.labelled(
@@ -79,7 +80,7 @@ public record CdfChart(String title, Sample solid, Sample dashed) {
 
     private static final float[] DASH = {7, 4};
 
-    private static XYSeries shares(String name, double[] times, double from, double to) {
+    private static XYSeries cdfSeries(String name, double[] times, double from, double to) {
         var series = new XYSeries(name);
         series.add(from, 0);
         double[] sorted = times.clone();

@@ -17,15 +17,21 @@ import java.util.Arrays;
 /// timeline. It counts requests if clients are simulated as actors, and operations otherwise.
 ///
 /// @param window the length of a step
-/// @param done the number completed or answered in each step
-/// @param failed the number rejected, lost or abandoned in each step
-/// @param median the median latency of completions, in nanoseconds, or -1 if there were none
-/// @param tail the 99th percentile
-record ClientTimeSeries(SimTime window, int[] done, int[] failed, long[] median, long[] tail) {
+/// @param completedCounts the number completed or answered in each step
+/// @param failedCounts the number rejected, lost or abandoned in each step
+/// @param medianLatencies the median latency of completions, in nanoseconds, or -1 if there were
+///   none
+/// @param p99Latencies the 99th percentile
+record ClientTimeSeries(
+        SimTime window,
+        int[] completedCounts,
+        int[] failedCounts,
+        long[] medianLatencies,
+        long[] p99Latencies) {
 
-    private static final int FEW = 16;
-    private static final int MOST_STEPS = 400;
-    private static final int LEAST_SECONDS = 20;
+    private static final int MIN_CAPACITY = 16;
+    private static final int MAX_STEPS = 400;
+    private static final int LONG_RUN_SECONDS = 20;
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;
 
@@ -39,7 +45,7 @@ record ClientTimeSeries(SimTime window, int[] done, int[] failed, long[] median,
         for (var entry : trace.only(areAsked ? RequestAnswered.class : OperationCompleted.class)) {
             int step = (int) (entry.time().nanos() / window);
             if (done[step] == latencies[step].length) {
-                latencies[step] = Arrays.copyOf(latencies[step], 2 * done[step] + FEW);
+                latencies[step] = Arrays.copyOf(latencies[step], 2 * done[step] + MIN_CAPACITY);
             }
             latencies[step][done[step]++] = latency(entry.what()).toNanos();
         }
@@ -62,8 +68,8 @@ record ClientTimeSeries(SimTime window, int[] done, int[] failed, long[] median,
 
     /// A step of 1, 2 or 5 times a power of ten; at least a second, except in short runs.
     private static long window(SimTime end) {
-        long least = Math.max(MILLI, end.nanos() / MOST_STEPS);
-        if (end.nanos() >= LEAST_SECONDS * SECOND) {
+        long least = Math.max(MILLI, end.nanos() / MAX_STEPS);
+        if (end.nanos() >= LONG_RUN_SECONDS * SECOND) {
             least = Math.max(SECOND, least);
         }
         for (long unit = MILLI; ; unit *= 10) {
@@ -88,7 +94,7 @@ record ClientTimeSeries(SimTime window, int[] done, int[] failed, long[] median,
     }
 
     boolean isEmpty() {
-        return Arrays.stream(done).allMatch(count -> count == 0)
-                && Arrays.stream(failed).allMatch(count -> count == 0);
+        return Arrays.stream(completedCounts).allMatch(count -> count == 0)
+                && Arrays.stream(failedCounts).allMatch(count -> count == 0);
     }
 }

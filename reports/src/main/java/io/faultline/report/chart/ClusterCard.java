@@ -14,14 +14,14 @@ import java.util.List;
 /// that can show any instant.
 public final class ClusterCard {
 
-    private static final int MOST_NAMES = 4;
+    private static final int MAX_NAMES = 4;
 
     private final ClusterMap map;
-    private final TimestampFormat times;
+    private final TimestampFormat timestampFormat;
 
-    public ClusterCard(ClusterMap map, TimestampFormat times) {
+    public ClusterCard(ClusterMap map, TimestampFormat timestampFormat) {
         this.map = map;
-        this.times = times;
+        this.timestampFormat = timestampFormat;
     }
 
     public void write(Html html) {
@@ -31,33 +31,35 @@ public final class ClusterCard {
                         + " nodes,");
         html.raw(" arranged by location. It shows their actual state and the controller's view of");
         html.raw(" their shards. Letters mark the sides of a network split.</p>\n");
-        frame("At the start", SimTime.ZERO, html);
-        map.worstMoment().ifPresent(at -> frame("Worst moment, at " + times.of(at), at, html));
+        writeSnapshot("At the start", SimTime.ZERO, html);
+        map.worstMoment()
+                .ifPresent(at ->
+                        writeSnapshot("Worst moment, at " + timestampFormat.format(at), at, html));
         html.raw("</div>\n");
     }
 
-    private void frame(String title, SimTime at, Html html) {
-        var cut = ClusterMap.at(at, map.cuts());
+    private void writeSnapshot(String title, SimTime at, Html html) {
+        var cut = ClusterMap.valueAt(at, map.cuts());
         html.write("<section class=\"frame\"><h4>%s</h4>\n", title);
         html.write(
                 "<p class=\"state\">Controller: <b class=\"charge\">%s</b>. Network: <b"
                         + " class=\"cut\">%s</b>.</p>\n"
                         + "<div class=\"regions\">",
-                ClusterMap.at(at, map.controllers()), cut.sentence());
+                ClusterMap.valueAt(at, map.controllers()), cut.sentence());
         var ring = new ClusterRing(map);
         if (ring.isDrawn()) {
             ring.write(at, html);
         }
-        map.byPlace()
+        map.spotsByLocation()
                 .forEach((region, places) -> {
                     // The coordinator's box has no place.
                     html.raw("<div class=\"region" + (region.isEmpty() ? " alone" : "") + "\">");
-                    heading("h5", region, html);
+                    writeHeading("h5", region, html);
                     places.forEach((place, spots) -> {
                         html.raw("<div class=\"zone\">");
-                        heading("h6", places.size() > 1 ? place : "", html);
+                        writeHeading("h6", places.size() > 1 ? place : "", html);
                         html.raw("<ul>");
-                        spots.forEach(i -> spot(i, at, cut.sides().get(i), html));
+                        spots.forEach(i -> writeSpot(i, at, cut.sides().get(i), html));
                         html.raw("</ul></div>");
                     });
                     html.raw("</div>\n");
@@ -65,25 +67,25 @@ public final class ClusterCard {
         html.raw("</div></section>\n");
     }
 
-    private static void heading(String element, String name, Html html) {
+    private static void writeHeading(String element, String name, Html html) {
         if (!name.isEmpty() && !name.equals("default")) {
             html.element(element, name);
         }
     }
 
-    private void spot(int number, SimTime at, String side, Html html) {
+    private void writeSpot(int number, SimTime at, String side, Html html) {
         var spot = map.spots().get(number);
-        Look look = ClusterMap.at(at, spot.looks());
+        Look look = ClusterMap.valueAt(at, spot.stateChanges());
         html.write(
                 "<li class=\"%s\" data-spot=\"%s\"><b>%s</b> <i>%s</i>",
                 ClusterMap.cssName(look.tone()), number, spot.name(), side);
-        if (!spot.residents().isEmpty()) {
-            html.write(" <small>%s</small>", residents(spot.residents()));
+        if (!spot.shards().isEmpty()) {
+            html.write(" <small>%s</small>", describeShards(spot.shards()));
         }
         html.write(" <span>%s</span></li>", look.text());
     }
 
-    private static String residents(List<PartitionId> some) {
-        return NameRanges.of(some.stream().map(PartitionId::toString).toList(), MOST_NAMES);
+    private static String describeShards(List<PartitionId> some) {
+        return NameRanges.abbreviate(some.stream().map(PartitionId::toString).toList(), MAX_NAMES);
     }
 }

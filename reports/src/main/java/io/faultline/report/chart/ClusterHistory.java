@@ -54,73 +54,78 @@ import java.util.stream.Stream;
 final class ClusterHistory {
 
     /// In a large system, spots are updated about this many times per run at most.
-    private static final int STEPS = 500;
+    private static final int MAX_UPDATES = 500;
 
-    private static final int MOST_NAMES = 8;
-    private static final int MOST_WAYS = 6;
+    private static final int MAX_NAMES = 8;
+    private static final int MAX_LISTED_ITEMS = 6;
 
     private final Trace trace;
-    private final ClusterLayout spots;
+    private final ClusterLayout layout;
     private final boolean membersLead;
     private final long step;
     private final Course course;
     private final Belief belief;
-    private final Buckets buckets;
+    private final Buckets addBucketLine;
     private final Leaders leaders;
     private final Map<NodeId, Integer> spotOf = new HashMap<>(); // looked up, never iterated
-    private final Map<PartitionId, Integer> homeOf = new HashMap<>(); // looked up, never iterated
-    private final Map<PartitionId, DownCause> downs = new TreeMap<>();
-    private final Map<PartitionId, SortedSet<Integer>> copies = new HashMap<>(); // never iterated
+    private final Map<PartitionId, Integer> spotOfShard =
+            new HashMap<>(); // looked up, never iterated
+    private final Map<PartitionId, DownCause> downCauses = new TreeMap<>();
+    private final Map<PartitionId, SortedSet<Integer>> replicaBucketsByShard =
+            new HashMap<>(); // never iterated
     private final Map<Integer, List<PartitionId>> replicas = new HashMap<>(); // never iterated
     private final SortedSet<PartitionId> unhealthy = new TreeSet<>();
     private final Map<NodeId, String> handlers = new HashMap<>(); // looked up, never iterated
     private final Map<NodeId, String> leaderLabels = new LinkedHashMap<>();
     private final List<List<Change<Look>>> statesBySpot = new ArrayList<>();
     private final List<Change<String>> controllers = new ArrayList<>();
-    private final SortedSet<Integer> stale = new TreeSet<>();
-    private Optional<DownCause> coordinator = Optional.empty();
-    private String inCharge;
-    private boolean isSettling;
-    private SimTime next = SimTime.ZERO;
-    private int worst;
+    private final SortedSet<Integer> dirtySpots = new TreeSet<>();
+    private Optional<DownCause> coordinatorDownCause = Optional.empty();
+    private String activeController;
+    private boolean isUpdateScheduled;
+    private SimTime nextRefresh = SimTime.ZERO;
+    private int worstProblemCount;
     private Optional<SimTime> worstMoment = Optional.empty();
 
-    ClusterHistory(Trace trace, ClusterLayout spots, SimTime end, boolean membersLead) {
+    ClusterHistory(Trace trace, ClusterLayout layout, SimTime end, boolean membersLead) {
         this.trace = trace;
-        this.spots = spots;
+        this.layout = layout;
         this.membersLead = membersLead;
-        this.step = spots.residents().size() > ClusterLayout.MOST ? end.nanos() / STEPS : 0;
-        this.inCharge = membersLead ? "none" : Topology.COORDINATOR.name();
-        for (int i = 0; i < spots.all().size(); i++) {
+        this.step =
+                layout.shardsByNode().size() > ClusterLayout.MAX_SPOTS
+                        ? end.nanos() / MAX_UPDATES
+                        : 0;
+        this.activeController = membersLead ? "none" : Topology.COORDINATOR.name();
+        for (int i = 0; i < layout.spots().size(); i++) {
             statesBySpot.add(new ArrayList<>());
-            stale.add(i);
-            for (var node : spots.all().get(i).nodes()) {
+            dirtySpots.add(i);
+            for (var node : layout.spots().get(i).nodes()) {
                 spotOf.put(node, i);
-                for (var partition : spots.residents().getOrDefault(node, List.of())) {
-                    homeOf.put(partition, i);
+                for (var partition : layout.shardsByNode().getOrDefault(node, List.of())) {
+                    spotOfShard.put(partition, i);
                 }
             }
         }
         course = new Course(trace);
         belief = course.belief();
-        buckets = course.buckets();
+        addBucketLine = course.buckets();
         leaders = course.leaders();
-        listen();
+        subscribe();
     }
 
-    private void listen() {
+    private void subscribe() {
         on(PartitionPlaced.class, _ -> null);
         on(
                 PartitionDown.class,
                 it -> {
-                    downs.put(it.partition(), it.cause());
-                    return homeOf.get(it.partition());
+                    downCauses.put(it.partition(), it.cause());
+                    return spotOfShard.get(it.partition());
                 });
         on(
                 PartitionUp.class,
                 it -> {
-                    downs.remove(it.partition());
-                    return homeOf.get(it.partition());
+                    downCauses.remove(it.partition());
+                    return spotOfShard.get(it.partition());
                 });
         on(
                 StatusChanged.class,
@@ -130,14 +135,14 @@ final class ClusterHistory {
                     } else {
                         unhealthy.add(it.partition());
                     }
-                    return homeOf.get(it.partition());
+                    return spotOfShard.get(it.partition());
                 });
-        on(NodeCrashed.class, it -> node(it.node(), Optional.of(DownCause.CRASHED)));
-        on(NodeStopped.class, it -> node(it.node(), Optional.of(DownCause.STOPPED)));
-        on(NodePaused.class, it -> node(it.node(), Optional.of(DownCause.PAUSED)));
-        on(NodeRestarted.class, it -> node(it.node(), Optional.empty()));
-        on(NodeResumed.class, it -> node(it.node(), Optional.empty()));
-        on(BucketObserved.class, this::bucket);
+        on(NodeCrashed.class, it -> updateNode(it.node(), Optional.of(DownCause.CRASHED)));
+        on(NodeStopped.class, it -> updateNode(it.node(), Optional.of(DownCause.STOPPED)));
+        on(NodePaused.class, it -> updateNode(it.node(), Optional.of(DownCause.PAUSED)));
+        on(NodeRestarted.class, it -> updateNode(it.node(), Optional.empty()));
+        on(NodeResumed.class, it -> updateNode(it.node(), Optional.empty()));
+        on(BucketObserved.class, this::updateBucket);
         on(
                 HandlerPlaced.class,
                 it -> {
@@ -147,10 +152,10 @@ final class ClusterHistory {
         on(
                 MandateTaken.class,
                 it -> {
-                    inCharge = it.controller() + " in term " + it.term();
+                    activeController = it.controller() + " in term " + it.term();
                     return null;
                 });
-        leaders.onChange(entry -> settleAfter(entry.time()));
+        leaders.onChange(entry -> scheduleUpdate(entry.time()));
     }
 
     /// @param reader returns the affected spot, or null if there is none
@@ -159,75 +164,78 @@ final class ClusterHistory {
                 .then((entry, what) -> {
                     var spot = reader.apply(what);
                     if (spot != null) {
-                        stale.add(spot);
+                        dirtySpots.add(spot);
                     }
-                    settleAfter(entry.time());
+                    scheduleUpdate(entry.time());
                 });
     }
 
-    private Integer node(NodeId node, Optional<DownCause> cause) {
+    private Integer updateNode(NodeId node, Optional<DownCause> cause) {
         if (node.equals(Topology.COORDINATOR)) {
-            coordinator = cause;
+            coordinatorDownCause = cause;
         }
         return spotOf.get(node);
     }
 
-    private Integer bucket(BucketObserved what) {
+    private Integer updateBucket(BucketObserved what) {
         return switch (what) {
             case BucketPlaced(var bucket, var owner, var others, _) -> {
-                copy(bucket, others);
-                yield homeOf.get(owner);
+                updateReplicas(bucket, others);
+                yield spotOfShard.get(owner);
             }
             case BucketAssigned(var bucket, _, var owner, var others) -> {
-                copy(bucket, others);
-                yield homeOf.get(owner);
+                updateReplicas(bucket, others);
+                yield spotOfShard.get(owner);
             }
-            case BucketTaken taken -> homeOf.get(taken.partition());
-            case BucketReleased released -> homeOf.get(released.partition());
+            case BucketTaken taken -> spotOfShard.get(taken.partition());
+            case BucketReleased released -> spotOfShard.get(released.partition());
             default -> null;
         };
     }
 
-    private void copy(int bucket, List<PartitionId> now) {
+    private void updateReplicas(int bucket, List<PartitionId> now) {
         var before = replicas.put(bucket, now);
         if (before != null) {
-            before.forEach(it -> copies.get(it).remove(bucket));
-            before.forEach(it -> stale.add(homeOf.get(it)));
+            before.forEach(it -> replicaBucketsByShard.get(it).remove(bucket));
+            before.forEach(it -> dirtySpots.add(spotOfShard.get(it)));
         }
-        now.forEach(it -> copies.computeIfAbsent(it, _ -> new TreeSet<>()).add(bucket));
-        now.forEach(it -> stale.add(homeOf.get(it)));
+        now.forEach(
+                it -> replicaBucketsByShard.computeIfAbsent(it, _ -> new TreeSet<>()).add(bucket));
+        now.forEach(it -> dirtySpots.add(spotOfShard.get(it)));
     }
 
-    private void settleAfter(SimTime now) {
-        if (!isSettling) {
-            isSettling = true;
-            course.afterwards(() -> settle(now));
+    private void scheduleUpdate(SimTime now) {
+        if (!isUpdateScheduled) {
+            isUpdateScheduled = true;
+            course.afterwards(() -> applyUpdate(now));
         }
     }
 
-    private void settle(SimTime now) {
-        isSettling = false;
-        lead(now);
-        int wrong = downs.size() + unhealthy.size();
-        if (wrong > worst) {
-            worst = wrong;
+    private void applyUpdate(SimTime now) {
+        isUpdateScheduled = false;
+        updateLeadership(now);
+        int wrong = downCauses.size() + unhealthy.size();
+        if (wrong > worstProblemCount) {
+            worstProblemCount = wrong;
             worstMoment = Optional.of(now);
-            next = now;
+            nextRefresh = now;
         }
-        if (!now.isBefore(next)) {
-            renew(now);
-            next = new SimTime(now.nanos() + step);
+        if (!now.isBefore(nextRefresh)) {
+            refreshDirtySpots(now);
+            nextRefresh = new SimTime(now.nanos() + step);
         }
     }
 
-    private void lead(SimTime now) {
-        boolean isGone = coordinator.isPresent() && inCharge.equals(Topology.COORDINATOR.name());
-        var text = isGone ? "none (the coordinator is down)" : inCharge;
+    private void updateLeadership(SimTime now) {
+        boolean isGone =
+                coordinatorDownCause.isPresent()
+                        && activeController.equals(Topology.COORDINATOR.name());
+        var text = isGone ? "none (the coordinator is down)" : activeController;
         if (membersLead) {
             var those = new LinkedHashMap<NodeId, String>();
             var leader = leaders.leader();
             leader.ifPresent(it -> those.put(it.node(), "★ leader in term " + it.term()));
-            for (Lead lead : leaders.leads()) {
+            for (Lead lead : leaders.claimedLeaderships()) {
                 if (!leaders.isPaused(lead.node())) {
                     those.putIfAbsent(lead.node(), "stale leader in term " + lead.term());
                 }
@@ -235,50 +243,54 @@ final class ClusterHistory {
             if (!those.equals(leaderLabels)) {
                 Stream.concat(those.keySet().stream(), leaderLabels.keySet().stream())
                         .filter(spotOf::containsKey)
-                        .forEach(node -> stale.add(spotOf.get(node)));
+                        .forEach(node -> dirtySpots.add(spotOf.get(node)));
                 leaderLabels.clear();
                 leaderLabels.putAll(those);
             }
             text = leader.map(Lead::toString).orElse("none");
         }
-        if (controllers.isEmpty() || !controllers.getLast().now().equals(text)) {
+        if (controllers.isEmpty() || !controllers.getLast().value().equals(text)) {
             controllers.add(new Change<>(now, text));
         }
     }
 
-    private void renew(SimTime now) {
-        for (int i : stale) {
+    private void refreshDirtySpots(SimTime now) {
+        for (int i : dirtySpots) {
             var changes = statesBySpot.get(i);
-            var look = look(spots.all().get(i));
-            if (changes.isEmpty() || !changes.getLast().now().equals(look)) {
+            var look = displayState(layout.spots().get(i));
+            if (changes.isEmpty() || !changes.getLast().value().equals(look)) {
                 changes.add(new Change<>(now, look));
             }
         }
-        stale.clear();
+        dirtySpots.clear();
     }
 
-    private Look look(ClusterLayout.Spot spot) {
+    private Look displayState(ClusterLayout.Spot spot) {
         if (spot.nodes().getFirst().equals(Topology.COORDINATOR)) {
             return new Look(
-                    coordinator.isPresent() ? Tone.DOWN : Tone.UP,
-                    List.of(coordinator.map(HealthMap::words).orElse("up")));
+                    coordinatorDownCause.isPresent() ? Tone.DOWN : Tone.UP,
+                    List.of(coordinatorDownCause.map(HealthMap::words).orElse("up")));
         }
-        var all = spots.residents(spot);
+        var all = layout.shardsByNode(spot);
         var lines = new ArrayList<String>();
-        var up = all.stream().filter(it -> !downs.containsKey(it)).toList();
+        var up = all.stream().filter(it -> !downCauses.containsKey(it)).toList();
         if (!up.isEmpty()) {
             lines.add(all.size() == up.size() ? "up" : up.size() + " of " + all.size() + " up");
         }
         for (var cause : DownCause.values()) {
-            add(
+            addStateLine(
                     lines,
                     HealthMap.words(cause),
                     all,
-                    all.stream().filter(it -> downs.get(it) == cause).toList());
+                    all.stream().filter(it -> downCauses.get(it) == cause).toList());
         }
         for (var status : List.of(PartitionStatus.FAILED, PartitionStatus.SUSPECTED)) {
             var word = status == PartitionStatus.FAILED ? "declared failed" : "suspected";
-            add(lines, word, all, all.stream().filter(it -> belief.status(it) == status).toList());
+            addStateLine(
+                    lines,
+                    word,
+                    all,
+                    all.stream().filter(it -> belief.status(it) == status).toList());
         }
         for (var node : spot.nodes()) {
             var who = spot.nodes().size() == 1 ? "" : node + " ";
@@ -289,11 +301,13 @@ final class ClusterHistory {
                 lines.add(who + "runs handler " + handlers.get(node));
             }
         }
-        buckets(lines, "serves", all.stream().map(buckets::of).toList());
-        buckets(
+        addBucketLine(lines, "serves", all.stream().map(addBucketLine::of).toList());
+        addBucketLine(
                 lines,
                 "replicates",
-                all.stream().map(it -> copies.getOrDefault(it, new TreeSet<>())).toList());
+                all.stream()
+                        .map(it -> replicaBucketsByShard.getOrDefault(it, new TreeSet<>()))
+                        .toList());
         boolean isDoubted = all.stream().anyMatch(unhealthy::contains);
         var tone =
                 up.isEmpty()
@@ -303,18 +317,18 @@ final class ClusterHistory {
     }
 
     /// Adds a line for a state, naming the shards unless all of them are in that state.
-    private static void add(
+    private static void addStateLine(
             List<String> lines, String word, List<PartitionId> all, List<PartitionId> those) {
         if (!those.isEmpty()) {
             var names = those.stream().map(PartitionId::toString).toList();
             lines.add(
                     those.size() == all.size()
                             ? word
-                            : word + ": " + NameRanges.of(names, MOST_NAMES));
+                            : word + ": " + NameRanges.abbreviate(names, MAX_NAMES));
         }
     }
 
-    private static void buckets(
+    private static void addBucketLine(
             List<String> lines, String what, List<? extends Collection<Integer>> some) {
         var all =
                 some.stream()
@@ -325,13 +339,13 @@ final class ClusterHistory {
                         .toList();
         if (!all.isEmpty()) {
             var noun = all.size() == 1 ? " bucket " : " buckets ";
-            lines.add(what + noun + NameRanges.of(all, MOST_NAMES));
+            lines.add(what + noun + NameRanges.abbreviate(all, MAX_NAMES));
         }
     }
 
-    ClusterMap read(List<NetworkPartitionState> splits) {
+    ClusterMap buildMap(List<NetworkPartitionState> splits) {
         course.read();
-        renew(trace.size() == 0 ? SimTime.ZERO : trace.get(trace.size() - 1).time());
+        refreshDirtySpots(trace.size() == 0 ? SimTime.ZERO : trace.get(trace.size() - 1).time());
         var cuts = new ArrayList<Change<Cut>>();
         cuts.add(
                 new Change<>(
@@ -340,10 +354,13 @@ final class ClusterHistory {
         splits.forEach(split -> cuts.add(new Change<>(split.since(), cut(split))));
         var all = new ArrayList<ClusterMap.Spot>();
         for (int i = 0; i < statesBySpot.size(); i++) {
-            var spot = spots.all().get(i);
+            var spot = layout.spots().get(i);
             all.add(
                     new ClusterMap.Spot(
-                            spot.name(), spot.place(), spots.residents(spot), statesBySpot.get(i)));
+                            spot.name(),
+                            spot.location(),
+                            layout.shardsByNode(spot),
+                            statesBySpot.get(i)));
         }
         return new ClusterMap(all, controllers, cuts, worstMoment);
     }
@@ -355,7 +372,7 @@ final class ClusterHistory {
         split.closed().forEach(way -> letters.put(way.to(), ""));
         letters.replaceAll((side, _) -> letter(letters.headMap(side).size()));
         var ofSpots = new ArrayList<SortedSet<String>>();
-        spots.all().forEach(_ -> ofSpots.add(new TreeSet<>()));
+        layout.spots().forEach(_ -> ofSpots.add(new TreeSet<>()));
         letters.forEach((side, letter) ->
                 split.sides()
                         .get(side)
@@ -377,7 +394,7 @@ final class ClusterHistory {
     }
 
     private static String sentence(NetworkPartitionState split, Map<Integer, String> letters) {
-        if (split.isWhole()) {
+        if (split.isFullyConnected()) {
             return "connected";
         }
         var ways = new ArrayList<String>();
@@ -394,13 +411,14 @@ final class ClusterHistory {
         var sides = new ArrayList<String>();
         letters.forEach((side, letter) -> {
             var names = split.sides().get(side).stream().map(NodeId::name).toList();
-            sides.add(letter + ": " + NameRanges.of(names, MOST_NAMES));
+            sides.add(letter + ": " + NameRanges.abbreviate(names, MAX_NAMES));
         });
         return "split, %s%s (%s%s)"
                 .formatted(
-                        String.join(", ", ways.subList(0, Math.min(MOST_WAYS, ways.size()))),
-                        ways.size() > MOST_WAYS ? " …" : "",
-                        String.join("; ", sides.subList(0, Math.min(MOST_WAYS, sides.size()))),
-                        sides.size() > MOST_WAYS ? " …" : "");
+                        String.join(", ", ways.subList(0, Math.min(MAX_LISTED_ITEMS, ways.size()))),
+                        ways.size() > MAX_LISTED_ITEMS ? " …" : "",
+                        String.join(
+                                "; ", sides.subList(0, Math.min(MAX_LISTED_ITEMS, sides.size()))),
+                        sides.size() > MAX_LISTED_ITEMS ? " …" : "");
     }
 }

@@ -17,21 +17,21 @@ import java.util.Map;
 /// Assigns the nodes of a system to the boxes (spots) of the cluster diagram, [ClusterMap]. Each
 /// node gets its own box in a small system; a large system is grouped by rack, zone or region.
 ///
-/// @param all the boxes, each with its nodes
-/// @param residents the shards on each node
-record ClusterLayout(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
+/// @param spots the boxes, each with its nodes
+/// @param shardsByNode the shards on each node
+record ClusterLayout(List<Spot> spots, Map<NodeId, List<PartitionId>> shardsByNode) {
 
     /// Above this number of nodes, boxes are shared.
-    static final int MOST = 60;
+    static final int MAX_SPOTS = 60;
 
     /// With fewer groups than this, each group is split into blocks.
-    private static final int FEWEST = 20;
+    private static final int MIN_GROUPS = 20;
 
     /// One node or several.
-    record Spot(List<NodeId> nodes, Location place) {
+    record Spot(List<NodeId> nodes, Location location) {
 
         String name() {
-            return NameRanges.of(nodes.stream().map(NodeId::name).toList(), 3);
+            return NameRanges.abbreviate(nodes.stream().map(NodeId::name).toList(), 3);
         }
     }
 
@@ -55,16 +55,16 @@ record ClusterLayout(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
         if (hasCoordinator && !residents.isEmpty()) {
             spots.add(new Spot(List.of(Topology.COORDINATOR), new Location("", "", "")));
         }
-        if (locations.size() <= MOST) {
+        if (locations.size() <= MAX_SPOTS) {
             locations.forEach((node, place) -> spots.add(new Spot(List.of(node), place)));
         } else {
-            spots.addAll(grouped(locations));
+            spots.addAll(groupByDomain(locations));
         }
         return new ClusterLayout(spots, residents);
     }
 
     /// Groups by the smallest failure domain that fits, and splits into blocks if there are few.
-    private static List<Spot> grouped(Map<NodeId, Location> locations) {
+    private static List<Spot> groupByDomain(Map<NodeId, Location> locations) {
         var groups = List.<Spot>of();
         for (var domain : Domain.values()) {
             var domains = new LinkedHashMap<String, List<NodeId>>();
@@ -74,30 +74,32 @@ record ClusterLayout(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
                     domains.values().stream()
                             .map(nodes ->
                                     new Spot(
-                                            nodes, shared(locations.get(nodes.getFirst()), domain)))
+                                            nodes,
+                                            domainLocation(
+                                                    locations.get(nodes.getFirst()), domain)))
                             .toList();
-            if (groups.size() <= MOST) {
+            if (groups.size() <= MAX_SPOTS) {
                 break;
             }
         }
-        if (groups.size() >= FEWEST) {
+        if (groups.size() >= MIN_GROUPS) {
             return groups;
         }
-        int blocks = Math.ceilDiv(FEWEST, groups.size());
+        int blocks = Math.ceilDiv(MIN_GROUPS, groups.size());
         var spots = new ArrayList<Spot>();
         for (var group : groups) {
             var nodes = group.nodes();
             int size = Math.ceilDiv(nodes.size(), blocks);
             for (int from = 0; from < nodes.size(); from += size) {
                 int to = Math.min(nodes.size(), from + size);
-                spots.add(new Spot(List.copyOf(nodes.subList(from, to)), group.place()));
+                spots.add(new Spot(List.copyOf(nodes.subList(from, to)), group.location()));
             }
         }
         return spots;
     }
 
     /// The part of a location that all nodes of a failure domain share.
-    private static Location shared(Location place, Domain domain) {
+    private static Location domainLocation(Location place, Domain domain) {
         return switch (domain) {
             case RACK -> place;
             case ZONE -> new Location(place.region(), place.zone(), "");
@@ -106,12 +108,12 @@ record ClusterLayout(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
     }
 
     boolean isEmpty() {
-        return all.isEmpty();
+        return spots.isEmpty();
     }
 
-    List<PartitionId> residents(Spot spot) {
+    List<PartitionId> shardsByNode(Spot spot) {
         return spot.nodes().stream()
-                .flatMap(node -> residents.getOrDefault(node, List.of()).stream())
+                .flatMap(node -> shardsByNode.getOrDefault(node, List.of()).stream())
                 .toList();
     }
 }

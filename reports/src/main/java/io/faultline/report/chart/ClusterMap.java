@@ -32,13 +32,16 @@ public record ClusterMap(
 
     /// One box of the diagram: a node, or several nodes in one location.
     ///
-    /// @param residents the shards that they host
-    /// @param looks the displayed state, over time
+    /// @param shards the shards that they host
+    /// @param stateChanges the displayed state, over time
     public record Spot(
-            String name, Location place, List<PartitionId> residents, List<Change<Look>> looks) {}
+            String name,
+            Location location,
+            List<PartitionId> shards,
+            List<Change<Look>> stateChanges) {}
 
     /// A value that holds from an instant until the next change.
-    public record Change<T>(SimTime since, T now) {}
+    public record Change<T>(SimTime since, T value) {}
 
     /// The displayed state of a spot.
     ///
@@ -65,8 +68,8 @@ public record ClusterMap(
     ///
     /// @param sentence a human-readable description
     /// @param sides the side of each spot, in order; empty for a fully connected spot
-    /// @param closed the blocked directions between sides, as in `A>B`
-    public record Cut(String sentence, List<String> sides, List<String> closed) {}
+    /// @param blockedDirections the blocked directions between sides, as in `A>B`
+    public record Cut(String sentence, List<String> sides, List<String> blockedDirections) {}
 
     /// The map of a finished run; empty if it had no shards.
     public static Optional<ClusterMap> of(Result result) {
@@ -81,7 +84,7 @@ public record ClusterMap(
                 ? Optional.empty()
                 : Optional.of(
                         new ClusterHistory(trace, spots, result.outcome().clock(), membersLead)
-                                .read(result.partings()));
+                                .buildMap(result.partings()));
     }
 
     /// The map of a system's initial state.
@@ -95,17 +98,17 @@ public record ClusterMap(
                 ? Optional.empty()
                 : Optional.of(
                         new ClusterHistory(trace, spots, SimTime.ZERO, membersLead)
-                                .read(List.of()));
+                                .buildMap(List.of()));
     }
 
     /// The value in effect at an instant.
-    public static <T> T at(SimTime time, List<Change<T>> changes) {
-        T last = changes.getFirst().now();
+    public static <T> T valueAt(SimTime time, List<Change<T>> changes) {
+        T last = changes.getFirst().value();
         for (var change : changes) {
             if (change.since().isAfter(time)) {
                 break;
             }
-            last = change.now();
+            last = change.value();
         }
         return last;
     }
@@ -119,9 +122,9 @@ public record ClusterMap(
         json.writeArrayPropertyStart("spots");
         for (var spot : spots) {
             json.writeStartArray();
-            for (var change : spot.looks()) {
+            for (var change : spot.stateChanges()) {
                 json.writeNumber(change.since().nanos());
-                json.writeNumber(looks.computeIfAbsent(change.now(), _ -> looks.size()));
+                json.writeNumber(looks.computeIfAbsent(change.value(), _ -> looks.size()));
             }
             json.writeEndArray();
         }
@@ -135,16 +138,16 @@ public record ClusterMap(
         json.writeArrayPropertyStart("charge");
         for (var change : controllers) {
             json.writeNumber(change.since().nanos());
-            json.writeString(change.now());
+            json.writeString(change.value());
         }
         json.writeEndArray();
         json.writeNumberProperty("telling", worstMoment.map(SimTime::nanos).orElse(-1L));
         json.writeArrayPropertyStart("cuts");
         for (var change : cuts) {
             json.writeNumber(change.since().nanos());
-            json.writeString(change.now().sentence());
-            json.writeString(String.join(",", change.now().sides()));
-            json.writeString(String.join(" ", change.now().closed()));
+            json.writeString(change.value().sentence());
+            json.writeString(String.join(",", change.value().sides()));
+            json.writeString(String.join(" ", change.value().blockedDirections()));
         }
         json.writeEndArray();
         json.writeEndObject();
@@ -156,13 +159,13 @@ public record ClusterMap(
     }
 
     /// The indexes of the spots, grouped by region name, then by zone and rack name.
-    public Map<String, Map<String, List<Integer>>> byPlace() {
+    public Map<String, Map<String, List<Integer>>> spotsByLocation() {
         var regions = new LinkedHashMap<String, Map<String, List<Integer>>>();
         boolean hasRacks =
-                spots.stream().map(it -> it.place().zone()).distinct().count()
-                        < spots.stream().map(it -> it.place().rack()).distinct().count();
+                spots.stream().map(it -> it.location().zone()).distinct().count()
+                        < spots.stream().map(it -> it.location().rack()).distinct().count();
         for (int i = 0; i < spots.size(); i++) {
-            var place = spots.get(i).place();
+            var place = spots.get(i).location();
             regions.computeIfAbsent(place.region(), _ -> new LinkedHashMap<>())
                     .computeIfAbsent(
                             place.zone()

@@ -12,20 +12,20 @@ import io.faultline.report.html.Html;
 record ClusterRing(ClusterMap map) {
 
     /// With more nodes, the links are too dense to read.
-    private static final int MOST = 16;
+    private static final int MAX_NODES = 16;
 
     private static final int MIDDLE_X = 170;
     private static final int MIDDLE_Y = 140;
     private static final int RADIUS = 100;
-    private static final int NAME = 18;
+    private static final int LABEL_OFFSET = 18;
 
     boolean isDrawn() {
-        return map.spots().size() > 1 && map.spots().size() <= MOST;
+        return map.spots().size() > 1 && map.spots().size() <= MAX_NODES;
     }
 
     void write(SimTime at, Html html) {
         int size = map.spots().size();
-        var cut = ClusterMap.at(at, map.cuts());
+        var cut = ClusterMap.valueAt(at, map.cuts());
         html.raw("<svg class=\"ring\" viewBox=\"0 0 340 280\" role=\"img\" aria-label=\"Links");
         html.raw(" between nodes; the adjacent text lists those that are cut\">");
         // These attributes are the fallback where style sheets are blocked.
@@ -36,35 +36,36 @@ record ClusterRing(ClusterMap map) {
                 int y = y(one, RADIUS);
                 int toX = x(other, RADIUS);
                 int toY = y(other, RADIUS);
-                html.write("<path class=\"%s\" ", link(cut, one, other));
+                html.write("<path class=\"%s\" ", linkState(cut, one, other));
                 html.write("data-link=\"%s %s\" d=\"M%s %s", one, other, x, y);
                 html.write("L%s %sL%s %s\"/>", (x + toX) / 2, (y + toY) / 2, toX, toY);
             }
         }
         html.raw("</g>");
         for (int i = 0; i < size; i++) {
-            node(i, at, html);
+            writeNode(i, at, html);
         }
         html.raw("</svg>");
     }
 
-    private void node(int number, SimTime at, Html html) {
+    private void writeNode(int number, SimTime at, Html html) {
         var spot = map.spots().get(number);
-        var tone = ClusterMap.at(at, spot.looks()).tone();
-        boolean isInCharge = ClusterMap.at(at, map.controllers()).split(" ")[0].equals(spot.name());
+        var tone = ClusterMap.valueAt(at, spot.stateChanges()).tone();
+        boolean isInCharge =
+                ClusterMap.valueAt(at, map.controllers()).split(" ")[0].equals(spot.name());
         int x = x(number, RADIUS);
         int y = y(number, RADIUS);
-        int aside = x(number, RADIUS + NAME);
-        int below = y(number, RADIUS + NAME) + 4;
+        int aside = x(number, RADIUS + LABEL_OFFSET);
+        int below = y(number, RADIUS + LABEL_OFFSET) + 4;
         html.write("<g class=\"%s\" data-dot=\"%s\">", ClusterMap.cssName(tone), number);
         html.write("<circle cx=\"%s\" cy=\"%s\" r=\"11\" fill=\"#fff\" stroke=\"#00694c\"/>", x, y);
         html.write("<text class=\"sign\" text-anchor=\"middle\" x=\"%s\" y=\"%s\">", x, y + 5);
-        html.write("%s</text><text ", isInCharge ? "★" : sign(tone));
+        html.write("%s</text><text ", isInCharge ? "★" : symbol(tone));
         html.write("text-anchor=\"%s\" x=\"%s\" y=\"%s\">", anchor(aside), aside, below);
         html.write("%s</text></g>", spot.name());
     }
 
-    private static String sign(Tone tone) {
+    private static String symbol(Tone tone) {
         return switch (tone) {
             case UP -> "";
             case DOUBTED -> "?";
@@ -74,15 +75,17 @@ record ClusterRing(ClusterMap map) {
     }
 
     private static String anchor(int x) {
-        return x < MIDDLE_X - NAME ? "end" : x > MIDDLE_X + NAME ? "start" : "middle";
+        return x < MIDDLE_X - LABEL_OFFSET
+                ? "end"
+                : x > MIDDLE_X + LABEL_OFFSET ? "start" : "middle";
     }
 
     /// Whether a link is whole, cut in one direction, or cut.
-    private static String link(Cut cut, int one, int other) {
+    private static String linkState(Cut cut, int one, int other) {
         var from = cut.sides().get(one);
         var to = cut.sides().get(other);
-        boolean isThere = cut.closed().contains(from + ">" + to);
-        boolean isBack = cut.closed().contains(to + ">" + from);
+        boolean isThere = cut.blockedDirections().contains(from + ">" + to);
+        boolean isBack = cut.blockedDirections().contains(to + ">" + from);
         return isThere && isBack ? "cut" : isThere || isBack ? "half" : "whole";
     }
 

@@ -19,7 +19,7 @@ public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
 
     private static final int WIDTH = 1040;
     private static final int HEIGHT = 300;
-    private static final int LINES = 5;
+    private static final int GRID_LINES = 5;
     private static final double MARGIN = 1.06;
 
     public CoverageCurve {
@@ -45,8 +45,9 @@ public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
     }
 
     private static ValueAxis axis(double most) {
-        double top = Math.max(LINES, most) * MARGIN;
-        var axis = Axes.labelled(0, top, Axes.steps(0, top, LINES, ValueUnit.NUMBER), Ink.MUTED);
+        double top = Math.max(GRID_LINES, most) * MARGIN;
+        var axis =
+                Axes.labelled(0, top, Axes.steps(0, top, GRID_LINES, ValueUnit.NUMBER), Ink.MUTED);
         axis.setInverted(false);
         return axis;
     }

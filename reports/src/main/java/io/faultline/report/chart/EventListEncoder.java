@@ -23,28 +23,28 @@ import java.util.Map;
 /// stored as the index of a sentence template plus the numbers that fill the template.
 ///
 /// If there are too many events, the most frequent templates are cut off after a limit, so that all
-/// rare events are kept. [#leftOut] counts the omitted events.
+/// rare events are kept. [#omittedByTemplate] counts the omitted events.
 final class EventListEncoder {
 
     /// This many events take about 3 MB.
-    private static final int MOST = 100_000;
+    private static final int MAX_EVENTS = 100_000;
 
     private static final int RADIX = 36;
 
     /// The placeholder for a number in a template.
-    private static final char NUMBER = '\u0001';
+    private static final char NUMBER_PLACEHOLDER = '\u0001';
 
     private final Trace trace;
     // For each entry, the number of its sentence, or -1 if it has none.
-    private final int[] sentenceOf;
+    private final int[] templateByEntry;
     private final List<Sentence> sentences = new ArrayList<>();
-    private final int limit;
+    private final int perTemplateLimit;
 
     private static final class Sentence {
         private final int topic;
         private final String text;
-        private int said;
-        private int written;
+        private int occurrences;
+        private int writtenCount;
 
         Sentence(int topic, String text) {
             this.topic = topic;
@@ -54,16 +54,16 @@ final class EventListEncoder {
 
     EventListEncoder(Trace trace) {
         this.trace = trace;
-        this.sentenceOf = new int[trace.size()];
+        this.templateByEntry = new int[trace.size()];
         Map<String, Integer> numbers = new HashMap<>(); // looked up, never iterated
         var ignored = new StringBuilder();
-        Arrays.fill(sentenceOf, -1);
+        Arrays.fill(templateByEntry, -1);
         for (var entry : Narration.candidates(trace)) {
-            sentenceOf[entry.index()] =
+            templateByEntry[entry.index()] =
                     Narration.of(entry.what())
                             .map(said -> {
                                 ignored.setLength(0);
-                                var text = split(said.text(), ignored);
+                                var text = extractTemplate(said.text(), ignored);
                                 int topic = said.topic().ordinal();
                                 int number =
                                         numbers.computeIfAbsent(
@@ -72,18 +72,19 @@ final class EventListEncoder {
                                                     sentences.add(new Sentence(topic, text));
                                                     return sentences.size() - 1;
                                                 });
-                                sentences.get(number).said++;
+                                sentences.get(number).occurrences++;
                                 return number;
                             })
                             .orElse(-1);
         }
-        this.limit = limit();
+        this.perTemplateLimit = perTemplateLimit();
     }
 
     /// The per-template limit that keeps the total number of events within the maximum.
-    private int limit() {
-        int[] counts = sentences.stream().mapToInt(sentence -> sentence.said).sorted().toArray();
-        long room = MOST;
+    private int perTemplateLimit() {
+        int[] counts =
+                sentences.stream().mapToInt(sentence -> sentence.occurrences).sorted().toArray();
+        long room = MAX_EVENTS;
         for (int i = 0; i < counts.length; i++) {
             long share = room / (counts.length - i);
             if (counts[i] > share) {
@@ -95,7 +96,7 @@ final class EventListEncoder {
     }
 
     /// Returns the text with placeholders for its numbers, and appends them to `numbers`.
-    private static String split(String text, StringBuilder numbers) {
+    private static String extractTemplate(String text, StringBuilder numbers) {
         var rest = new StringBuilder(text.length());
         boolean within = false;
         for (int i = 0; i < text.length(); i++) {
@@ -105,7 +106,7 @@ final class EventListEncoder {
                 numbers.append(within ? "" : " ").append(c);
             }
             if (!digit || !within) {
-                rest.append(digit ? NUMBER : c == NUMBER ? ' ' : c);
+                rest.append(digit ? NUMBER_PLACEHOLDER : c == NUMBER_PLACEHOLDER ? ' ' : c);
             }
             within = digit;
         }
@@ -113,12 +114,14 @@ final class EventListEncoder {
     }
 
     /// The number of omitted events, by template.
-    private Map<String, Integer> leftOut() {
+    private Map<String, Integer> omittedByTemplate() {
         var leftOut = new LinkedHashMap<String, Integer>();
         for (var sentence : sentences) {
-            if (sentence.said > limit) {
+            if (sentence.occurrences > perTemplateLimit) {
                 leftOut.merge(
-                        sentence.text.replace(NUMBER, '…'), sentence.said - limit, Integer::sum);
+                        sentence.text.replace(NUMBER_PLACEHOLDER, '…'),
+                        sentence.occurrences - perTemplateLimit,
+                        Integer::sum);
             }
         }
         return leftOut;
@@ -131,18 +134,19 @@ final class EventListEncoder {
         private final StringBuilder lines = new StringBuilder();
         private final Map<String, Integer> actors = new LinkedHashMap<>();
         // For each entry, its own event or the event that caused it, from 1; 0 if none.
-        private final int[] eventOf = new int[trace.size()];
+        private final int[] eventByEntry = new int[trace.size()];
         // For each shard that is down, the event that reports it; looked up, never iterated.
-        private final Map<PartitionId, Integer> downs = new HashMap<>();
-        private int events;
+        private final Map<PartitionId, Integer> downEventByShard = new HashMap<>();
+        private int eventCount;
         private int lastIndex;
         private long lastTime;
 
         Log() {
-            for (int index = 0; index < eventOf.length; index++) {
+            for (int index = 0; index < eventByEntry.length; index++) {
                 var entry = trace.get(index);
-                eventOf[index] = entry.cause() == Trace.NO_CAUSE ? 0 : eventOf[entry.cause()];
-                if (sentenceOf[index] >= 0) {
+                eventByEntry[index] =
+                        entry.cause() == Trace.NO_CAUSE ? 0 : eventByEntry[entry.cause()];
+                if (templateByEntry[index] >= 0) {
                     add(entry);
                 }
             }
@@ -153,18 +157,19 @@ final class EventListEncoder {
             if (entry.what() instanceof StatusChanged(var id, _, var to, _)
                     && to != PartitionStatus.HEALTHY) {
                 // A detector reacts to silence, which has no cause in the trace.
-                eventOf[index] = Math.max(eventOf[index], downs.getOrDefault(id, 0));
+                eventByEntry[index] =
+                        Math.max(eventByEntry[index], downEventByShard.getOrDefault(id, 0));
             }
-            int number = sentenceOf[index];
-            if (sentences.get(number).written++ >= limit) {
+            int number = templateByEntry[index];
+            if (sentences.get(number).writtenCount++ >= perTemplateLimit) {
                 return;
             }
-            int cause = eventOf[index];
-            eventOf[index] = ++events;
+            int cause = eventByEntry[index];
+            eventByEntry[index] = ++eventCount;
             if (entry.what() instanceof PartitionDown(var id, _)) {
-                downs.put(id, events);
+                downEventByShard.put(id, eventCount);
             } else if (entry.what() instanceof PartitionUp(var id)) {
-                downs.remove(id);
+                downEventByShard.remove(id);
             }
             long time = entry.time().nanos();
             int actor = actors.computeIfAbsent(entry.actor(), _ -> actors.size());
@@ -172,8 +177,8 @@ final class EventListEncoder {
             lines.append(Long.toString(time - lastTime, RADIX)).append(' ');
             lines.append(Integer.toString(number, RADIX)).append(' ');
             lines.append(Integer.toString(actor, RADIX)).append(' ');
-            lines.append(Integer.toString(cause == 0 ? 0 : events - cause, RADIX));
-            split(Narration.of(entry.what()).orElseThrow().text(), lines);
+            lines.append(Integer.toString(cause == 0 ? 0 : eventCount - cause, RADIX));
+            extractTemplate(Narration.of(entry.what()).orElseThrow().text(), lines);
             lines.append('\n');
             lastIndex = index;
             lastTime = time;
@@ -204,7 +209,7 @@ final class EventListEncoder {
         json.writeStringProperty("log", log.lines.toString());
         json.writeName("leftOut");
         json.writeStartArray();
-        leftOut()
+        omittedByTemplate()
                 .forEach((sentence, count) -> {
                     json.writeNumber(count);
                     json.writeString(sentence);

@@ -309,7 +309,7 @@ record Health(
         /// A partition or node goes down, by a fault if one led to it.
         private void begin(
                 String who, Optional<NodeId> node, List<PartitionId> those, Trace.Entry entry) {
-            InjectionId.behind(entry, course.trace())
+            InjectionId.rootCauseOf(entry, course.trace())
                     .map(open::get)
                     .ifPresent(fault ->
                             outages.putIfAbsent(

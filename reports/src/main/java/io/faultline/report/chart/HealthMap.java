@@ -141,7 +141,7 @@ public record HealthMap() implements Figure {
         all.setInsets(new RectangleInsets(4, 0, 0, MARGIN));
         all.setAxisOffset(RectangleInsets.ZERO_INSETS);
         all.setOutlineVisible(false);
-        int aboveHeight = (1 + reigns.names().size() + lanes.size()) * LANE;
+        int aboveHeight = (1 + reigns.rowLabels().size() + lanes.size()) * LANE;
         int rows = (int) Math.round(below.getRangeAxis().getRange().getLength() * height);
         all.add(above, aboveHeight);
         all.add(below, rows);
@@ -154,7 +154,7 @@ public record HealthMap() implements Figure {
             Phases phases, LeadershipLanes reigns, Lanes lanes, List<SimTime> edges, double end) {
         var labels = new ArrayList<Label>();
         labels.add(new Label(0.5, "phase"));
-        for (var name : reigns.names()) {
+        for (var name : reigns.rowLabels()) {
             labels.add(new Label(labels.size() + 0.5, name));
         }
         int top = labels.size();
@@ -310,7 +310,8 @@ public record HealthMap() implements Figure {
             var kinds =
                     domains.kinds().stream()
                             .filter(kind ->
-                                    rows.stream().anyMatch(row -> !row.place().in(kind).isEmpty()))
+                                    rows.stream()
+                                            .anyMatch(row -> !row.location().in(kind).isEmpty()))
                             .toList();
             if (top > 0) {
                 top += gap(0);
@@ -331,7 +332,7 @@ public record HealthMap() implements Figure {
                     begins[kind] = top;
                 }
                 boolean isNamed = i % every == 0;
-                if (row.isAlone()) {
+                if (row.isSingleton()) {
                     row(row.members().getFirst(), isNamed);
                 } else {
                     row(row, isNamed);
@@ -349,7 +350,9 @@ public record HealthMap() implements Figure {
         private static int changed(ShardGroup one, ShardGroup other, List<Domain> kinds) {
             int kind = 0;
             while (kind < kinds.size()
-                    && one.place().in(kinds.get(kind)).equals(other.place().in(kinds.get(kind)))) {
+                    && one.location()
+                            .in(kinds.get(kind))
+                            .equals(other.location().in(kinds.get(kind)))) {
                 kind++;
             }
             return kind;
@@ -367,7 +370,7 @@ public record HealthMap() implements Figure {
                 boolean fits =
                         labels.isEmpty() || (at - labels.getLast().at()) * height >= LETTER_HEIGHT;
                 if (fits) {
-                    labels.add(new Label(at, last.place().in(kinds.get(kind))));
+                    labels.add(new Label(at, last.location().in(kinds.get(kind))));
                 }
             }
         }
@@ -376,17 +379,17 @@ public record HealthMap() implements Figure {
         private void row(ShardGroup group, boolean named) {
             var band = next(named ? group.name() : "", Ink.HEALTHY);
             paused.forEach(pause -> band.halted(pause, "all of " + group.name()));
-            var who = " of " + group.name() + " (" + group.story() + ") ";
+            var who = " of " + group.name() + " (" + group.summary() + ") ";
             double all = group.members().size();
             for (boolean onlyFailed : List.of(false, true)) {
                 var ink = onlyFailed ? Ink.FAILED : Ink.SUSPECTED;
-                for (var share : group.believed(onlyFailed, clock)) {
+                for (var share : group.unhealthyCounts(onlyFailed, clock)) {
                     var title = share.what() + who + (onlyFailed ? "declared failed" : "suspected");
                     band.share(share, 0, share.what() / all, ink, title);
                 }
             }
             for (var cause : DownCause.values()) {
-                for (var share : group.down(cause, clock)) {
+                for (var share : group.downCounts(cause, clock)) {
                     var title = share.what() + who + "actually " + words(cause);
                     band.share(share, 1 - TRUTH_SHARE, 1, ink(cause), title);
                 }

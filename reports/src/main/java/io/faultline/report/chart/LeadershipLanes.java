@@ -26,25 +26,26 @@ import java.util.Set;
 /// Empty if members elect no leader and have no views.
 ///
 /// @param leaders the periods of each leader that a majority followed, and the gaps between them
-/// @param pretenders the periods in which a member considered itself leader without a majority
+/// @param staleLeaders the periods in which a member considered itself leader without a majority
 /// @param elections the won and lost elections
 /// @param views the installed membership views
 record LeadershipLanes(
-        List<Reign> leaders, List<Reign> pretenders, List<Election> elections, ViewRow views) {
+        List<Reign> leaders, List<Reign> staleLeaders, List<Election> elections, ViewRow views) {
 
-    private static final double PIXELS = 900;
-    private static final double SIGN = 9;
+    private static final double WIDTH_PIXELS = 900;
+    private static final double MARKER_PIXELS = 9;
 
     /// A period with one leader, or with none.
-    record Reign(Optional<Lead> lead, SimTime from, SimTime to) {
+    record Reign(Optional<Lead> leadership, SimTime from, SimTime to) {
         String title(String does) {
-            return lead.map(who -> who.node() + does + " in term " + who.term())
+            return leadership
+                    .map(who -> who.node() + does + " in term " + who.term())
                     .orElse("no leader");
         }
 
         private void write(String fact, StringBuilder csv) {
-            var who = lead.map(it -> it.node().name()).orElse("leader");
-            var what = lead.map(it -> "term " + it.term()).orElse("gone");
+            var who = leadership.map(it -> it.node().name()).orElse("leader");
+            var what = leadership.map(it -> "term " + it.term()).orElse("gone");
             Health.line(csv, who, "", fact, what, from, to);
         }
     }
@@ -61,7 +62,7 @@ record LeadershipLanes(
         var course = new Course(trace);
         var fold = new Fold(course);
         course.read();
-        return fold.until(result.outcome().clock(), views);
+        return fold.build(result.outcome().clock(), views);
     }
 
     boolean isEmpty() {
@@ -69,12 +70,12 @@ record LeadershipLanes(
     }
 
     /// The row labels, from top to bottom.
-    List<String> names() {
+    List<String> rowLabels() {
         var names = new ArrayList<String>();
         if (!leaders.isEmpty()) {
             names.add("leader");
         }
-        if (!pretenders.isEmpty()) {
+        if (!staleLeaders.isEmpty()) {
             names.add("stale leader");
         }
         if (!elections.isEmpty()) {
@@ -94,19 +95,19 @@ record LeadershipLanes(
         double y = top;
         if (!leaders.isEmpty()) {
             for (var reign : leaders) {
-                var ink = reign.lead.isPresent() ? Ink.HEALTHY : Ink.GONE;
-                box(plot, y, reign, ink, Ink.TEXT, " was leader");
+                var ink = reign.leadership.isPresent() ? Ink.HEALTHY : Ink.GONE;
+                drawReign(plot, y, reign, ink, Ink.TEXT, " was leader");
             }
             y++;
         }
-        if (!pretenders.isEmpty()) {
-            for (var reign : pretenders) {
-                box(plot, y, reign, Ink.SUSPECTED, Ink.LETTER, " was a stale leader");
+        if (!staleLeaders.isEmpty()) {
+            for (var reign : staleLeaders) {
+                drawReign(plot, y, reign, Ink.SUSPECTED, Ink.LETTER, " was a stale leader");
             }
             y++;
         }
         views.draw(plot, elections.isEmpty() ? y : y + 1);
-        double half = SIGN * end / PIXELS;
+        double half = MARKER_PIXELS * end / WIDTH_PIXELS;
         for (boolean isWon : List.of(false, true)) {
             double drawnTo = -1;
             for (var election : elections) {
@@ -115,13 +116,13 @@ record LeadershipLanes(
                     drawnTo = x + half;
                     var ink = isWon ? Ink.TEXT : Ink.BAD;
                     plot.addAnnotation(
-                            Mark.caption(x - half, x + half, y, y + 1, ink, sign(isWon)));
+                            Mark.caption(x - half, x + half, y, y + 1, ink, electionSymbol(isWon)));
                 }
             }
         }
     }
 
-    private static void box(
+    private static void drawReign(
             XYPlot plot, double y, Reign reign, Ink ink, Ink inLetter, String does) {
         double x1 = HealthMap.seconds(reign.from);
         double x2 = HealthMap.seconds(reign.to);
@@ -129,25 +130,25 @@ record LeadershipLanes(
         plot.addAnnotation(Mark.box(x1, x2, y + 0.14, y + 0.86, ink, 1.4, title));
         // A separator, because one leader may follow another without a gap.
         plot.addAnnotation(Mark.line(x1, y + 0.14, x1, y + 0.86, Ink.TEXT, 1));
-        reign.lead.ifPresent(who ->
+        reign.leadership.ifPresent(who ->
                 plot.addAnnotation(
                         Mark.caption(x1, x2, y + 0.14, y + 0.86, inLetter, who.toString())));
     }
 
-    static String sign(boolean isWon) {
+    static String electionSymbol(boolean isWon) {
         return isWon ? "▲" : "▽";
     }
 
     List<Legend> legend() {
         var legend = new ArrayList<Legend>();
-        if (leaders.stream().anyMatch(reign -> reign.lead.isEmpty())) {
+        if (leaders.stream().anyMatch(reign -> reign.leadership.isEmpty())) {
             legend.add(Legend.box(Ink.GONE, "", "no leader"));
         }
         if (elections.stream().anyMatch(Election::isWon)) {
-            legend.add(Legend.letter(sign(true), Ink.TEXT, "elected"));
+            legend.add(Legend.letter(electionSymbol(true), Ink.TEXT, "elected"));
         }
         if (!elections.stream().allMatch(Election::isWon)) {
-            legend.add(Legend.letter(sign(false), Ink.BAD, "not elected"));
+            legend.add(Legend.letter(electionSymbol(false), Ink.BAD, "not elected"));
         }
         return legend;
     }
@@ -155,8 +156,8 @@ record LeadershipLanes(
     /// CSV lines in the format of [Health#csv].
     String csv() {
         var csv = new StringBuilder();
-        leaders.forEach(reign -> reign.write(reign.lead.isEmpty() ? "truth" : "leads", csv));
-        pretenders.forEach(reign -> reign.write("believes to lead", csv));
+        leaders.forEach(reign -> reign.write(reign.leadership.isEmpty() ? "truth" : "leads", csv));
+        staleLeaders.forEach(reign -> reign.write("believes to lead", csv));
         for (var it : elections) {
             var what = (it.isWon ? "won" : "failed") + " in term " + it.term;
             Health.line(csv, it.candidate.name(), "", "election", what, it.at, it.at);
@@ -169,70 +170,70 @@ record LeadershipLanes(
     }
 
     private static final class Fold {
-        private final Leaders all;
+        private final Leaders leaderTracker;
         private final List<Reign> leaders = new ArrayList<>();
-        private final Map<Lead, SimTime> pretending = new LinkedHashMap<>();
-        private final List<Reign> pretenders = new ArrayList<>();
+        private final Map<Lead, SimTime> staleSince = new LinkedHashMap<>();
+        private final List<Reign> staleLeaders = new ArrayList<>();
         private final List<Election> elections = new ArrayList<>();
         private Optional<Lead> leader = Optional.empty();
         private SimTime since = SimTime.ZERO;
 
         Fold(Course course) {
-            all = course.leaders();
+            leaderTracker = course.leaders();
             course.on(LeaderElected.class)
                     .then((entry, it) ->
                             elections.add(new Election(it.node(), it.term(), true, entry.time())));
             course.on(ElectionFailed.class)
                     .then((entry, it) ->
                             elections.add(new Election(it.node(), it.term(), false, entry.time())));
-            all.onChange(entry -> {
-                lead(all.leader(), entry.time());
-                pretend(entry.time());
+            leaderTracker.onChange(entry -> {
+                changeLeader(leaderTracker.leader(), entry.time());
+                updateStaleLeaders(entry.time());
             });
         }
 
-        private void lead(Optional<Lead> next, SimTime now) {
+        private void changeLeader(Optional<Lead> next, SimTime now) {
             if (!next.equals(leader)) {
-                end(now);
+                endReign(now);
                 leader = next;
                 since = now;
             }
         }
 
-        private void end(SimTime now) {
+        private void endReign(SimTime now) {
             if (now.isAfter(since)) {
                 leaders.add(new Reign(leader, since, now));
             }
         }
 
         /// Updates the stale leaders. A new leader that is still gaining followers is not one.
-        private void pretend(SimTime now) {
-            leader.ifPresent(pretending::remove);
+        private void updateStaleLeaders(SimTime now) {
+            leader.ifPresent(staleSince::remove);
             Set<Lead> those = new HashSet<>(); // asked for members, never iterated
-            for (var lead : all.leads()) {
-                if (!leader.equals(Optional.of(lead)) && !all.isPaused(lead.node())) {
+            for (var lead : leaderTracker.claimedLeaderships()) {
+                if (!leader.equals(Optional.of(lead)) && !leaderTracker.isPaused(lead.node())) {
                     those.add(lead);
-                    pretending.putIfAbsent(lead, now);
+                    staleSince.putIfAbsent(lead, now);
                 }
             }
-            for (var lead : List.copyOf(pretending.keySet())) {
+            for (var lead : List.copyOf(staleSince.keySet())) {
                 if (!those.contains(lead)) {
-                    stop(lead, now);
+                    endStalePeriod(lead, now);
                 }
             }
         }
 
-        private void stop(Lead lead, SimTime now) {
-            var from = pretending.remove(lead);
+        private void endStalePeriod(Lead lead, SimTime now) {
+            var from = staleSince.remove(lead);
             if (now.isAfter(from)) {
-                pretenders.add(new Reign(Optional.of(lead), from, now));
+                staleLeaders.add(new Reign(Optional.of(lead), from, now));
             }
         }
 
-        LeadershipLanes until(SimTime end, ViewRow views) {
-            end(end);
-            List.copyOf(pretending.keySet()).forEach(lead -> stop(lead, end));
-            return new LeadershipLanes(leaders, pretenders, elections, views);
+        LeadershipLanes build(SimTime end, ViewRow views) {
+            endReign(end);
+            List.copyOf(staleSince.keySet()).forEach(lead -> endStalePeriod(lead, end));
+            return new LeadershipLanes(leaders, staleLeaders, elections, views);
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.Map;
 /// migration has one.
 final class OwnershipDisputes {
 
-    private static final int SHORT = 100;
+    private static final int MIN_LENGTH_DIVISOR = 100;
     private static final String IN_DOUBT = "in doubt";
     private static final String TWO_OWNERS = "two owners";
 
@@ -45,7 +45,7 @@ final class OwnershipDisputes {
         var course = new Course(trace);
         var buckets = course.buckets();
         buckets.onChange((entry, bucket) -> {
-            if (!buckets.stale(bucket).isEmpty()) {
+            if (!buckets.staleOwners(bucket).isEmpty()) {
                 twice.putIfAbsent(bucket, entry.time());
             } else if (twice.containsKey(bucket)) {
                 twoOwners.add(new Span(twice.remove(bucket), entry.time()));
@@ -78,7 +78,9 @@ final class OwnershipDisputes {
     private static void merge(String lane, List<Span> spans, SimTime end, List<Bar> bars) {
         var lasting =
                 spans.stream()
-                        .filter(span -> span.to.since(span.from).toNanos() >= end.nanos() / SHORT)
+                        .filter(span ->
+                                span.to.since(span.from).toNanos()
+                                        >= end.nanos() / MIN_LENGTH_DIVISOR)
                         .sorted(Comparator.comparing(Span::from))
                         .toList();
         for (var together : Overlaps.of(lasting, Span::from, Span::to)) {

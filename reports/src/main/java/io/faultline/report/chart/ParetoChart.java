@@ -21,25 +21,25 @@ import java.util.function.ToDoubleFunction;
 /// An SVG scatter plot of candidate configurations against two objectives, with a line through the
 /// Pareto front.
 ///
-/// @param across the x axis
-/// @param up the y axis
+/// @param xAxis the x axis
+/// @param yAxis the y axis
 /// @param points the candidates
 /// @param bound the goal on the x axis, if there is one
-public record ParetoChart(Side across, Side up, List<Point> points, OptionalDouble bound) {
+public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDouble bound) {
 
     private static final int WIDTH = 1040;
     private static final int HEIGHT = 380;
-    private static final int LINES = 6;
+    private static final int GRID_LINES = 6;
     private static final double MARGIN = 0.05;
-    private static final double PLACES = 400;
+    private static final double SNAP_GRID_STEPS = 400;
 
     /// The size of a label, as a fraction of the chart.
-    private static final double NAME_WIDTH = 0.05;
+    private static final double LABEL_WIDTH = 0.05;
 
-    private static final double NAME_HEIGHT = 0.04;
+    private static final double LABEL_HEIGHT = 0.04;
 
     /// An axis: its metric and unit.
-    public record Side(String name, ValueUnit scale) {}
+    public record Side(String name, ValueUnit unit) {}
 
     /// The role of a candidate, which determines its marker.
     public enum Role {
@@ -94,7 +94,7 @@ public record ParetoChart(Side across, Side up, List<Point> points, OptionalDoub
     /// A candidate.
     ///
     /// @param name its label in the chart; empty for none
-    public record Point(double across, double up, Role role, String name) {}
+    public record Point(double x, double y, Role role, String name) {}
 
     public ParetoChart {
         points = List.copyOf(points);
@@ -112,8 +112,8 @@ public record ParetoChart(Side across, Side up, List<Point> points, OptionalDoub
 
     /// The figure as an `svg` element.
     public String svg() {
-        double[] width = range(Point::across, bound);
-        double[] height = range(Point::up, OptionalDouble.empty());
+        double[] width = range(Point::x, bound);
+        double[] height = range(Point::y, OptionalDouble.empty());
         var data = new XYSeriesCollection();
         var renderer = new XYLineAndShapeRenderer(false, true);
         renderer.setDrawOutlines(false);
@@ -121,18 +121,18 @@ public record ParetoChart(Side across, Side up, List<Point> points, OptionalDoub
             var series = new XYSeries(role, role == Role.FRONT);
             points.stream()
                     .filter(point -> point.role() == role)
-                    .map(point -> inPlace(point, width, height))
+                    .map(point -> snapToGrid(point, width, height))
                     .distinct()
-                    .forEach(point -> series.add(point.across(), point.up()));
+                    .forEach(point -> series.add(point.x(), point.y()));
             data.addSeries(series);
             renderer.setSeriesPaint(role.ordinal(), role.ink.paint());
             renderer.setSeriesShape(role.ordinal(), role.shape());
             renderer.setSeriesLinesVisible(role.ordinal(), role == Role.FRONT);
             renderer.setSeriesStroke(role.ordinal(), new BasicStroke(1.5f));
         }
-        var domain = Axes.labelled(width[0], width[1], labels(width, across.scale()), Ink.MUTED);
+        var domain = Axes.labelled(width[0], width[1], labels(width, xAxis.unit()), Ink.MUTED);
         domain.setInverted(false);
-        var range = Axes.labelled(height[0], height[1], labels(height, up.scale()), Ink.MUTED);
+        var range = Axes.labelled(height[0], height[1], labels(height, yAxis.unit()), Ink.MUTED);
         range.setInverted(false);
         var plot = Axes.plot(domain, range);
         plot.setRangeGridlinesVisible(true);
@@ -141,31 +141,27 @@ public record ParetoChart(Side across, Side up, List<Point> points, OptionalDoub
             plot.addAnnotation(Mark.line(at, height[0], at, height[1], Ink.TEXT, 1.5f, 6, 4));
             plot.addAnnotation(Mark.text(at, top, "goal", Ink.TEXT, 6));
         });
-        name(plot, width, height);
+        labelPoints(plot, width, height);
         plot.setDataset(data);
         plot.setRenderer(renderer);
         plot.setInsets(new RectangleInsets(8, 0, 0, 24));
-        return FigureGraphics.svg(up.name() + " against " + across.name(), plot, WIDTH, HEIGHT);
+        return FigureGraphics.svg(yAxis.name() + " against " + xAxis.name(), plot, WIDTH, HEIGHT);
     }
 
     /// Snaps a point to a grid, so that indistinguishable points merge and the file stays small.
-    private static Point inPlace(Point point, double[] width, double[] height) {
+    private static Point snapToGrid(Point point, double[] width, double[] height) {
         return point.role() == Role.TRIED
-                ? new Point(
-                        rounded(point.across(), width),
-                        rounded(point.up(), height),
-                        point.role(),
-                        "")
+                ? new Point(rounded(point.x(), width), rounded(point.y(), height), point.role(), "")
                 : point;
     }
 
     private static double rounded(double value, double... range) {
-        double unit = (range[1] - range[0]) / PLACES;
+        double unit = (range[1] - range[0]) / SNAP_GRID_STEPS;
         return Math.rint(value / unit) * unit;
     }
 
     /// Labels the points, skipping labels that would overlap.
-    private void name(XYPlot plot, double[] width, double[] height) {
+    private void labelPoints(XYPlot plot, double[] width, double[] height) {
         var named = new ArrayList<Point>();
         points.stream()
                 .filter(point -> !point.name().isEmpty())
@@ -173,16 +169,15 @@ public record ParetoChart(Side across, Side up, List<Point> points, OptionalDoub
                 .filter(point ->
                         named.stream()
                                 .noneMatch(other ->
-                                        isNear(point.across(), other.across(), NAME_WIDTH, width)
+                                        isNear(point.x(), other.x(), LABEL_WIDTH, width)
                                                 && isNear(
-                                                        point.up(),
-                                                        other.up(),
-                                                        NAME_HEIGHT,
+                                                        point.y(),
+                                                        other.y(),
+                                                        LABEL_HEIGHT,
                                                         height)))
                 .forEach(point -> {
                     named.add(point);
-                    plot.addAnnotation(
-                            Mark.text(point.across(), point.up(), point.name(), Ink.TEXT, 9));
+                    plot.addAnnotation(Mark.text(point.x(), point.y(), point.name(), Ink.TEXT, 9));
                 });
     }
 
@@ -202,13 +197,13 @@ public record ParetoChart(Side across, Side up, List<Point> points, OptionalDoub
     }
 
     private static List<Label> labels(double[] range, ValueUnit scale) {
-        return Axes.steps(range[0], range[1], LINES, scale);
+        return Axes.steps(range[0], range[1], GRID_LINES, scale);
     }
 
     /// Whether all candidates coincide, so that there is nothing to plot.
     public boolean isEmpty() {
         return points.stream()
-                        .map(point -> List.of(point.across(), point.up()))
+                        .map(point -> List.of(point.x(), point.y()))
                         .distinct()
                         .limit(2)
                         .count()

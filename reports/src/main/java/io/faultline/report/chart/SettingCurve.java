@@ -16,13 +16,12 @@ import java.util.OptionalDouble;
 ///
 /// @param points in the order of the values, which are drawn at equal distances
 /// @param bound the goal for the metric, if it has one
-public record SettingCurve(
-        String title, ValueUnit scale, List<Point> points, OptionalDouble bound) {
+public record SettingCurve(String title, ValueUnit unit, List<Point> points, OptionalDouble bound) {
 
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
-    private static final int LINES = 5;
-    private static final int MOST_LABELS = 7;
+    private static final int GRID_LINES = 5;
+    private static final int MAX_LABELS = 7;
     private static final double MARGIN = 0.08;
 
     /// The metric at one value of the setting.
@@ -42,7 +41,8 @@ public record SettingCurve(
                 Axes.labelled(-last * MARGIN / 2, last * (1 + 2 * MARGIN), labels(), Ink.MUTED);
         domain.setInverted(false);
         double top = high * (1 + 2 * MARGIN);
-        var range = Axes.labelled(-high * MARGIN, top, Axes.steps(0, top, LINES, scale), Ink.MUTED);
+        var range =
+                Axes.labelled(-high * MARGIN, top, Axes.steps(0, top, GRID_LINES, unit), Ink.MUTED);
         range.setInverted(false);
         var plot = Axes.plot(domain, range);
         plot.setRangeGridlinesVisible(true);
@@ -87,7 +87,7 @@ public record SettingCurve(
 
     private List<Label> labels() {
         var labels = new ArrayList<Label>();
-        for (int i = 0; i < points.size(); i += Math.ceilDiv(points.size(), MOST_LABELS)) {
+        for (int i = 0; i < points.size(); i += Math.ceilDiv(points.size(), MAX_LABELS)) {
             labels.add(new Label(i, points.get(i).label()));
         }
         return labels;

@@ -20,28 +20,28 @@ import java.util.function.Predicate;
 /// system it holds the shards of a region and zone that went through the same states.
 ///
 /// @param name the shard's name, or the number of shards
-/// @param place their common region, zone and rack; a part is empty where they differ
-/// @param story a human-readable summary of what happened to them
-record ShardGroup(String name, Location place, String story, List<Health.Row> members) {
+/// @param location their common region, zone and rack; a part is empty where they differ
+/// @param summary a human-readable summary of what happened to them
+record ShardGroup(String name, Location location, String summary, List<Health.Row> members) {
 
     /// Above this number of shards, rows are shared.
-    private static final int MOST_ALONE = 100;
+    private static final int MAX_UNGROUPED_SHARDS = 100;
 
     /// More rows than this do not fit a screen or two.
-    private static final int MOST_ROWS = 60;
+    private static final int MAX_ROWS = 60;
 
     /// The number of time steps at which a shared row is sampled.
-    private static final int STEPS = 500;
+    private static final int SAMPLE_STEPS = 500;
 
     static List<ShardGroup> of(List<Health.Row> rows, SimTime end) {
-        if (rows.size() <= MOST_ALONE) {
-            return rows.stream().map(ShardGroup::alone).toList();
+        if (rows.size() <= MAX_UNGROUPED_SHARDS) {
+            return rows.stream().map(ShardGroup::singleton).toList();
         }
         var groups = List.<ShardGroup>of();
         // From the finest way to group them to the coarsest.
         for (var way : Way.values()) {
             groups = group(rows, way, end);
-            if (groups.size() <= MOST_ROWS) {
+            if (groups.size() <= MAX_ROWS) {
                 break;
             }
         }
@@ -59,8 +59,8 @@ record ShardGroup(String name, Location place, String story, List<Health.Row> me
         var groups = new LinkedHashMap<List<String>, List<Health.Row>>();
         var stories = new LinkedHashMap<List<String>, String>();
         for (var row : rows) {
-            var story = story(row, end);
-            boolean isAlone = way == Way.TROUBLED_ALONE && !isUntroubled(row);
+            var story = summary(row, end);
+            boolean isAlone = way == Way.TROUBLED_ALONE && !isAlwaysHealthy(row);
             var at = row.place();
             var key =
                     List.of(
@@ -69,7 +69,7 @@ record ShardGroup(String name, Location place, String story, List<Health.Row> me
                             isAlone ? row.partition().toString() : story);
             groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(row);
             stories.put(key, story);
-            if (groups.size() > MOST_ROWS && way != Way.BY_STORY) {
+            if (groups.size() > MAX_ROWS && way != Way.BY_STORY) {
                 break; // too many
             }
         }
@@ -91,17 +91,17 @@ record ShardGroup(String name, Location place, String story, List<Health.Row> me
                 .toList();
     }
 
-    private static ShardGroup alone(Health.Row row) {
+    private static ShardGroup singleton(Health.Row row) {
         return new ShardGroup(row.partition().toString(), row.place(), "", List.of(row));
     }
 
-    private static boolean isUntroubled(Health.Row row) {
+    private static boolean isAlwaysHealthy(Health.Row row) {
         return row.beliefs().isEmpty() && row.downs().isEmpty();
     }
 
     /// Summarises a shard's history, without times.
-    private static String story(Health.Row row, SimTime end) {
-        if (isUntroubled(row)) {
+    private static String summary(Health.Row row, SimTime end) {
+        if (isAlwaysHealthy(row)) {
             return "unaffected";
         }
         var parts = new ArrayList<String>();
@@ -123,24 +123,25 @@ record ShardGroup(String name, Location place, String story, List<Health.Row> me
         return String.join(", ", parts);
     }
 
-    boolean isAlone() {
+    boolean isSingleton() {
         return members.size() == 1;
     }
 
     /// The number of members that were suspected or failed (or only failed), over time.
-    List<Span<Integer>> believed(boolean onlyFailed, SimTime end) {
-        return shares(Health.Row::beliefs, it -> !onlyFailed || it == PartitionStatus.FAILED, end);
+    List<Span<Integer>> unhealthyCounts(boolean onlyFailed, SimTime end) {
+        return memberCounts(
+                Health.Row::beliefs, it -> !onlyFailed || it == PartitionStatus.FAILED, end);
     }
 
     /// The number of members that were actually down for the given cause, over time.
-    List<Span<Integer>> down(DownCause cause, SimTime end) {
-        return shares(Health.Row::downs, it -> it == cause, end);
+    List<Span<Integer>> downCounts(DownCause cause, SimTime end) {
+        return memberCounts(Health.Row::downs, it -> it == cause, end);
     }
 
-    private <T> List<Span<Integer>> shares(
+    private <T> List<Span<Integer>> memberCounts(
             Function<Health.Row, List<Span<T>>> spans, Predicate<T> counts, SimTime end) {
-        double step = Math.max(1, end.nanos() / (double) STEPS);
-        int[] changes = new int[STEPS + 2];
+        double step = Math.max(1, end.nanos() / (double) SAMPLE_STEPS);
+        int[] changes = new int[SAMPLE_STEPS + 2];
         for (var member : members) {
             int next = 0; // what lasts but a moment counts once a step
             for (var span : spans.apply(member)) {
@@ -149,7 +150,7 @@ record ShardGroup(String name, Location place, String story, List<Health.Row> me
                 }
                 int first = Math.max(next, (int) (span.from().nanos() / step));
                 next = Math.max(first, (int) Math.ceil(span.to().nanos() / step));
-                next = Math.min(STEPS, next);
+                next = Math.min(SAMPLE_STEPS, next);
                 if (first < next) {
                     changes[first]++;
                     changes[next]--;
@@ -159,7 +160,7 @@ record ShardGroup(String name, Location place, String story, List<Health.Row> me
         var shares = new ArrayList<Span<Integer>>();
         int count = 0;
         int since = 0;
-        for (int at = 0; at <= STEPS; at++) {
+        for (int at = 0; at <= SAMPLE_STEPS; at++) {
             if (changes[at] != 0) {
                 if (count > 0) {
                     shares.add(new Span<>(count, time(since, step), time(at, step)));

@@ -15,14 +15,14 @@ import java.util.List;
 /// An SVG line chart of a metric against the values of a swept setting. Each value has a point with
 /// an error bar; the points are equally spaced.
 ///
-/// @param scale the unit of the metric
+/// @param unit the unit of the metric
 /// @param points in the order of the setting's values
-public record SweepChart(String title, ValueUnit scale, List<Point> points) {
+public record SweepChart(String title, ValueUnit unit, List<Point> points) {
 
     private static final int WIDTH = 400;
     private static final int HEIGHT = 210;
-    private static final int LINES = 4;
-    private static final double LETTER = 7;
+    private static final int GRID_LINES = 4;
+    private static final double CHARACTER_WIDTH = 7;
     private static final double MARGIN = 0.06;
 
     /// A point of the line.
@@ -47,7 +47,7 @@ public record SweepChart(String title, ValueUnit scale, List<Point> points) {
         var data = new XYIntervalSeriesCollection();
         data.addSeries(series);
         double last = Math.max(1, points.size() - 1);
-        var domain = Axes.labelled(-last * MARGIN, last * (1 + MARGIN), values(), Ink.MUTED);
+        var domain = Axes.labelled(-last * MARGIN, last * (1 + MARGIN), axisLabels(), Ink.MUTED);
         domain.setInverted(false);
         double low = points.stream().mapToDouble(Point::low).min().orElse(0);
         double high = points.stream().mapToDouble(Point::high).max().orElse(1);
@@ -58,7 +58,7 @@ public record SweepChart(String title, ValueUnit scale, List<Point> points) {
                 Axes.labelled(
                         from - margin,
                         high + margin,
-                        Axes.steps(from, high + margin, LINES, scale),
+                        Axes.steps(from, high + margin, GRID_LINES, unit),
                         Ink.MUTED);
         range.setInverted(false);
         var plot = Axes.plot(domain, range);
@@ -71,9 +71,9 @@ public record SweepChart(String title, ValueUnit scale, List<Point> points) {
     }
 
     /// As many axis labels as fit side by side.
-    private List<Label> values() {
+    private List<Label> axisLabels() {
         int longest = points.stream().mapToInt(point -> point.label().length()).max().orElse(1);
-        int room = (int) Math.max(2, (WIDTH - 60) / ((longest + 1) * LETTER));
+        int room = (int) Math.max(2, (WIDTH - 60) / ((longest + 1) * CHARACTER_WIDTH));
         int step = Math.ceilDiv(points.size(), room);
         var labels = new ArrayList<Label>();
         for (int i = 0; i < points.size(); i += step) {

@@ -32,15 +32,15 @@ import java.util.stream.Stream;
 public final class TimelineData {
 
     /// Above this number of bars in a lane, each fault is drawn as a single bar.
-    private static final int MOST_OUTAGES = 3_000;
+    private static final int MAX_OUTAGE_BARS = 3_000;
 
     /// The maximum number of grouped shards that can be expanded into individual rows.
-    private static final int MOST_MEMBERS = 2_000;
+    private static final int MAX_EXPANDABLE_SHARDS = 2_000;
 
-    private static final int MOST_FINDINGS = 200;
-    private static final int MOST_FACTS = 20;
-    private static final int MOST_LETTERS = 200;
-    private static final double NANOS = 1e9;
+    private static final int MAX_FINDINGS = 200;
+    private static final int MAX_FACTS = 20;
+    private static final int MAX_TEXT_LENGTH = 200;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private static final Collector<Bar, ?, Map<String, List<Bar>>> BY_LANE =
             Collectors.groupingBy(Bar::lane, LinkedHashMap::new, Collectors.toList());
@@ -64,14 +64,14 @@ public final class TimelineData {
     }
 
     /// The data as JSON that is safe to embed in a `script` element.
-    public static String data(Result result) {
-        return data(result, ClusterMap.of(result));
+    public static String toJson(Result result) {
+        return toJson(result, ClusterMap.of(result));
     }
 
     /// The data as JSON that is safe to embed in a `script` element.
     ///
     /// @param cluster the cluster diagram's data, if the run had shards
-    public static String data(Result result, Optional<ClusterMap> cluster) {
+    public static String toJson(Result result, Optional<ClusterMap> cluster) {
         var out = new ByteArrayOutputStream();
         try (var json = Json.compact(out)) {
             new TimelineData(result, json).write(cluster);
@@ -86,18 +86,20 @@ public final class TimelineData {
         json.writeStartObject();
         json.writeNumberProperty("end", end.nanos());
         json.writeStringProperty("who", result.authority().orElse(""));
-        array("inks", () -> List.of(Ink.values()).forEach(ink -> json.writeString(ink.cssName())));
-        array(
+        writeArray(
+                "inks",
+                () -> List.of(Ink.values()).forEach(ink -> json.writeString(ink.cssName())));
+        writeArray(
                 "lanes",
                 () -> {
-                    phases(result.phases());
-                    leaders(LeadershipLanes.of(result));
-                    faults(health);
-                    disputes();
-                    violations();
-                    quorum(health);
-                    pauses(health);
-                    any(
+                    writePhases(result.phases());
+                    writeLeaders(LeadershipLanes.of(result));
+                    writeFaults(health);
+                    writeDisputes();
+                    writeViolations();
+                    writeQuorumLanes(health);
+                    writePauses(health);
+                    writeLaneIfNotEmpty(
                             "belief",
                             "circuit breakers",
                             OpenBreakers.of(trace, end),
@@ -109,16 +111,19 @@ public final class TimelineData {
                         .filter(TimelineData::isTroubledGroup)
                         .mapToInt(group -> group.members().size())
                         .sum();
-        array(
+        writeArray(
                 "rows",
                 () -> {
                     var kinds = Domains.of(result).kinds();
                     for (var group : groups) {
-                        row(group, kinds, troubled <= MOST_MEMBERS && isTroubledGroup(group));
+                        writeRow(
+                                group,
+                                kinds,
+                                troubled <= MAX_EXPANDABLE_SHARDS && isTroubledGroup(group));
                     }
                 });
-        findings();
-        rates(ClientTimeSeries.of(trace, end));
+        writeFindings();
+        writeRates(ClientTimeSeries.of(trace, end));
         cluster.ifPresent(map -> {
             json.writeName("cluster");
             map.write(json);
@@ -130,10 +135,10 @@ public final class TimelineData {
 
     private static boolean isTroubledGroup(ShardGroup group) {
         var first = group.members().getFirst();
-        return !group.isAlone() && !(first.beliefs().isEmpty() && first.downs().isEmpty());
+        return !group.isSingleton() && !(first.beliefs().isEmpty() && first.downs().isEmpty());
     }
 
-    private void array(String name, Runnable content) {
+    private void writeArray(String name, Runnable content) {
         json.writeName(name);
         json.writeStartArray();
         content.run();
@@ -143,15 +148,15 @@ public final class TimelineData {
     /// A bar with a label and a tooltip.
     private record Piece(Ink ink, SimTime from, SimTime to, String text, String title) {}
 
-    private void lane(String kind, String name, List<Piece> pieces) {
+    private void writeLane(String kind, String name, List<Piece> pieces) {
         json.writeStartObject();
         json.writeStringProperty("kind", kind);
         json.writeStringProperty("name", name);
-        array(
+        writeArray(
                 "bars",
                 () -> {
                     for (var piece : pieces) {
-                        bar(piece.ink, piece.from, piece.to);
+                        writeBar(piece.ink, piece.from, piece.to);
                         json.writeString(piece.text);
                         json.writeString(piece.title);
                     }
@@ -160,38 +165,39 @@ public final class TimelineData {
     }
 
     /// Writes a lane unless it is empty.
-    private <T> void any(String kind, String name, List<T> all, Function<T, Piece> piece) {
+    private <T> void writeLaneIfNotEmpty(
+            String kind, String name, List<T> all, Function<T, Piece> piece) {
         if (!all.isEmpty()) {
-            lane(kind, name, all.stream().map(piece).toList());
+            writeLane(kind, name, all.stream().map(piece).toList());
         }
     }
 
-    private void bar(Ink ink, SimTime from, SimTime to) {
+    private void writeBar(Ink ink, SimTime from, SimTime to) {
         json.writeNumber(ink.ordinal());
         json.writeNumber(from.nanos());
         json.writeNumber(to.nanos() - from.nanos());
     }
 
-    private void phases(Phases phases) {
-        lane(
+    private void writePhases(Phases phases) {
+        writeLane(
                 "phases",
                 "phase",
                 Stream.of(
-                                phase("warm-up", SimTime.ZERO, phases.chaos()),
-                                phase("chaos", phases.chaos(), phases.quiet()),
-                                phase("quiet", phases.quiet(), phases.verify()),
-                                phase("verify", phases.verify(), phases.end()))
+                                phasePiece("warm-up", SimTime.ZERO, phases.chaos()),
+                                phasePiece("chaos", phases.chaos(), phases.quiet()),
+                                phasePiece("quiet", phases.quiet(), phases.verify()),
+                                phasePiece("verify", phases.verify(), phases.end()))
                         .filter(phase -> phase.from.isBefore(phase.to))
                         .toList());
     }
 
     /// A run can end before its last phase does.
-    private Piece phase(String name, SimTime from, SimTime to) {
+    private Piece phasePiece(String name, SimTime from, SimTime to) {
         return new Piece(Ink.PHASE, from, to.isAfter(end) ? end : to, name, name);
     }
 
-    private void leaders(LeadershipLanes reigns) {
-        any(
+    private void writeLeaders(LeadershipLanes reigns) {
+        writeLaneIfNotEmpty(
                 "leadership",
                 "view",
                 reigns.views().views(),
@@ -199,17 +205,21 @@ public final class TimelineData {
         if (reigns.isEmpty()) {
             return;
         }
-        any(
+        writeLaneIfNotEmpty(
                 "leadership",
                 "leader",
                 reigns.leaders(),
-                it -> reign(it, it.lead().isPresent() ? Ink.HEALTHY : Ink.GONE, " was leader"));
-        any(
+                it ->
+                        reignPiece(
+                                it,
+                                it.leadership().isPresent() ? Ink.HEALTHY : Ink.GONE,
+                                " was leader"));
+        writeLaneIfNotEmpty(
                 "leadership",
                 "stale leader",
-                reigns.pretenders(),
-                it -> reign(it, Ink.SUSPECTED, " was a stale leader"));
-        any(
+                reigns.staleLeaders(),
+                it -> reignPiece(it, Ink.SUSPECTED, " was a stale leader"));
+        writeLaneIfNotEmpty(
                 "leadership",
                 "elections",
                 reigns.elections(),
@@ -218,7 +228,7 @@ public final class TimelineData {
                                 it.isWon() ? Ink.TEXT : Ink.BAD,
                                 it.at(),
                                 it.at(),
-                                LeadershipLanes.sign(it.isWon()),
+                                LeadershipLanes.electionSymbol(it.isWon()),
                                 "%s was %selected in term %s"
                                         .formatted(
                                                 it.candidate(),
@@ -226,26 +236,26 @@ public final class TimelineData {
                                                 it.term())));
     }
 
-    private static Piece reign(LeadershipLanes.Reign reign, Ink ink, String does) {
-        var text = reign.lead().map(Object::toString).orElse("");
+    private static Piece reignPiece(LeadershipLanes.Reign reign, Ink ink, String does) {
+        var text = reign.leadership().map(Object::toString).orElse("");
         return new Piece(ink, reign.from(), reign.to(), text, reign.title(does));
     }
 
-    private void faults(Health health) {
+    private void writeFaults(Health health) {
         var faults =
                 Bars.of(health, result).stream()
                         .filter(bar -> bar.look() == Bar.Look.FAULT)
                         .collect(BY_LANE);
         faults.forEach((name, bars) ->
-                lane(
+                writeLane(
                         "faults",
                         name,
-                        bars.size() <= MOST_OUTAGES
+                        bars.size() <= MAX_OUTAGE_BARS
                                 ? bars.stream().map(bar -> piece(Ink.FAULT, bar)).toList()
                                 : bars.stream()
                                         .map(Bar::whole)
                                         .distinct()
-                                        .limit(MOST_OUTAGES)
+                                        .limit(MAX_OUTAGE_BARS)
                                         .map(span ->
                                                 new Piece(
                                                         Ink.FAULT,
@@ -256,11 +266,11 @@ public final class TimelineData {
                                         .toList()));
     }
 
-    private void disputes() {
+    private void writeDisputes() {
         OwnershipDisputes.of(result).stream()
                 .collect(BY_LANE)
-                .forEach(
-                        (name, bars) -> any("truth", name, bars, bar -> piece(Ink.SUSPECTED, bar)));
+                .forEach((name, bars) ->
+                        writeLaneIfNotEmpty("truth", name, bars, bar -> piece(Ink.SUSPECTED, bar)));
     }
 
     private static Piece piece(Ink ink, Bar bar) {
@@ -268,17 +278,17 @@ public final class TimelineData {
     }
 
     private static SimTime time(double seconds) {
-        return new SimTime(Math.round(seconds * NANOS));
+        return new SimTime(Math.round(seconds * NANOS_PER_SECOND));
     }
 
     /// Marks the first violation of each expectation that has a witnessing observation.
-    private void violations() {
+    private void writeViolations() {
         var witnessed =
                 result.verdict().judgements().stream()
                         .filter(judgement -> judgement.answer() == Answer.VIOLATED)
                         .filter(judgement -> judgement.witness().isPresent())
                         .toList();
-        any(
+        writeLaneIfNotEmpty(
                 "findings",
                 "violated",
                 witnessed,
@@ -289,17 +299,17 @@ public final class TimelineData {
     }
 
     /// The quorum lanes: the ground truth and each controller's view.
-    private void quorum(Health health) {
-        spans(
+    private void writeQuorumLanes(Health health) {
+        writeSpans(
                 "truth",
                 "majority",
                 Ink.GONE,
                 health.majorityGone(),
                 "no majority",
                 "majority actually lost");
-        noQuorum("quorum", health.believer(), health.quorumLost());
-        health.views().forEach((who, lost) -> noQuorum("quorum, " + who, who, lost));
-        any(
+        writeQuorumLossLane("quorum", health.believer(), health.quorumLost());
+        health.views().forEach((who, lost) -> writeQuorumLossLane("quorum, " + who, who, lost));
+        writeLaneIfNotEmpty(
                 "truth",
                 "coordinator",
                 health.coordinator(),
@@ -312,14 +322,14 @@ public final class TimelineData {
                                 "the coordinator was actually " + HealthMap.words(it.what())));
     }
 
-    private void noQuorum(String name, String who, List<Health.Span<String>> lost) {
+    private void writeQuorumLossLane(String name, String who, List<Health.Span<String>> lost) {
         var title = who + " considered the quorum lost";
-        spans("belief", name, Ink.FAILED, lost, "no quorum", title);
+        writeSpans("belief", name, Ink.FAILED, lost, "no quorum", title);
     }
 
     /// The script also draws these pauses on each shard's row.
-    private void pauses(Health health) {
-        spans(
+    private void writePauses(Health health) {
+        writeSpans(
                 "truth",
                 "operations",
                 Ink.GONE,
@@ -328,51 +338,55 @@ public final class TimelineData {
                 "all shards reject operations during a recovery");
     }
 
-    private void spans(
+    private void writeSpans(
             String kind,
             String name,
             Ink ink,
             List<Health.Span<String>> all,
             String text,
             String title) {
-        any(kind, name, all, it -> new Piece(ink, it.from(), it.to(), text, title));
+        writeLaneIfNotEmpty(kind, name, all, it -> new Piece(ink, it.from(), it.to(), text, title));
     }
 
-    private void row(ShardGroup group, List<Domain> kinds, boolean withMembers) {
+    private void writeRow(ShardGroup group, List<Domain> kinds, boolean withMembers) {
         json.writeStartObject();
         json.writeStringProperty("name", group.name());
-        var place = kinds.stream().map(group.place()::in).filter(name -> !name.isEmpty()).toList();
+        var place =
+                kinds.stream().map(group.location()::in).filter(name -> !name.isEmpty()).toList();
         json.writeStringProperty("place", String.join(" · ", place));
-        if (group.isAlone()) {
-            array("bars", () -> bars(group.members().getFirst()));
+        if (group.isSingleton()) {
+            writeArray("bars", () -> writeBars(group.members().getFirst()));
             json.writeEndObject();
             return;
         }
         var who = Ranks.inWords(group.members().stream().map(Health.Row::partition).toList());
-        json.writeStringProperty("story", group.story());
+        json.writeStringProperty("story", group.summary());
         json.writeNumberProperty("size", group.members().size());
         json.writeStringProperty(
                 "who",
-                who.length() <= MOST_LETTERS
+                who.length() <= MAX_TEXT_LENGTH
                         ? who
-                        : who.substring(0, who.lastIndexOf(' ', MOST_LETTERS)) + " …");
-        array(
+                        : who.substring(0, who.lastIndexOf(' ', MAX_TEXT_LENGTH)) + " …");
+        writeArray(
                 "bars",
                 () -> {
-                    group.believed(false, end).forEach(share -> share(Ink.SUSPECTED, share));
-                    group.believed(true, end).forEach(share -> share(Ink.FAILED, share));
+                    group.unhealthyCounts(false, end)
+                            .forEach(share -> writeMemberCount(Ink.SUSPECTED, share));
+                    group.unhealthyCounts(true, end)
+                            .forEach(share -> writeMemberCount(Ink.FAILED, share));
                     for (var cause : DownCause.values()) {
-                        group.down(cause, end).forEach(share -> share(HealthMap.ink(cause), share));
+                        group.downCounts(cause, end)
+                                .forEach(share -> writeMemberCount(HealthMap.ink(cause), share));
                     }
                 });
         if (withMembers) {
-            array(
+            writeArray(
                     "members",
                     () -> {
                         for (var member : group.members()) {
                             json.writeString(member.partition().toString());
                             json.writeStartArray();
-                            bars(member);
+                            writeBars(member);
                             json.writeEndArray();
                         }
                     });
@@ -380,37 +394,37 @@ public final class TimelineData {
         json.writeEndObject();
     }
 
-    private void share(Ink ink, Health.Span<Integer> share) {
-        bar(ink, share.from(), share.to());
+    private void writeMemberCount(Ink ink, Health.Span<Integer> share) {
+        writeBar(ink, share.from(), share.to());
         json.writeNumber(share.what());
     }
 
-    private void bars(Health.Row row) {
+    private void writeBars(Health.Row row) {
         for (var belief : row.beliefs()) {
-            bar(Ink.valueOf(belief.what().name()), belief.from(), belief.to());
+            writeBar(Ink.valueOf(belief.what().name()), belief.from(), belief.to());
         }
-        row.refusals().forEach(refusal -> bar(Ink.HALTED, refusal.from(), refusal.to()));
+        row.refusals().forEach(refusal -> writeBar(Ink.HALTED, refusal.from(), refusal.to()));
         for (var down : row.downs()) {
-            bar(HealthMap.ink(down.what()), down.from(), down.to());
+            writeBar(HealthMap.ink(down.what()), down.from(), down.to());
         }
         for (var episode : recoveries.getOrDefault(row.partition(), List.of())) {
             for (var step : episode.steps()) {
-                bar(Ink.valueOf(step.activity().name()), step.from(), step.to());
+                writeBar(Ink.valueOf(step.activity().name()), step.from(), step.to());
             }
             for (var last : episode.ends()) {
                 if (last.how() != Recoveries.How.SUCCEEDED) {
                     var ink = last.how() == Recoveries.How.FAILED ? Ink.BAD : Ink.TEXT;
-                    bar(ink, last.at(), last.at());
+                    writeBar(ink, last.at(), last.at());
                 }
             }
         }
     }
 
-    private void findings() {
-        array(
+    private void writeFindings() {
+        writeArray(
                 "findings",
                 () -> {
-                    var shown = result.findings().stream().limit(MOST_FINDINGS).toList();
+                    var shown = result.findings().stream().limit(MAX_FINDINGS).toList();
                     for (var finding : shown) {
                         json.writeStartObject();
                         json.writeStringProperty("label", finding.label());
@@ -419,11 +433,11 @@ public final class TimelineData {
                         json.writeNumberProperty("to", finding.to().nanos());
                         json.writeNumberProperty("witness", finding.witness());
                         json.writeStringProperty("sentence", finding.sentence());
-                        array(
+                        writeArray(
                                 "facts",
                                 () ->
                                         finding.certificate().facts().stream()
-                                                .limit(MOST_FACTS)
+                                                .limit(MAX_FACTS)
                                                 .forEach(fact -> {
                                                     json.writeNumber(fact.entry());
                                                     json.writeString(fact.text());
@@ -433,28 +447,28 @@ public final class TimelineData {
                 });
     }
 
-    private void rates(ClientTimeSeries rates) {
+    private void writeRates(ClientTimeSeries rates) {
         if (rates.isEmpty()) {
             return;
         }
         json.writeName("rates");
         json.writeStartObject();
         json.writeNumberProperty("window", rates.window().nanos());
-        array("done", () -> numbers(rates.done()));
-        array("failed", () -> numbers(rates.failed()));
-        array("median", () -> numbers(rates.median()));
-        array("tail", () -> numbers(rates.tail()));
+        writeArray("done", () -> writeNumbers(rates.completedCounts()));
+        writeArray("failed", () -> writeNumbers(rates.failedCounts()));
+        writeArray("median", () -> writeNumbers(rates.medianLatencies()));
+        writeArray("tail", () -> writeNumbers(rates.p99Latencies()));
         json.writeEndObject();
     }
 
-    private void numbers(int... numbers) {
+    private void writeNumbers(int... numbers) {
         for (int number : numbers) {
             json.writeNumber(number);
         }
     }
 
     /// Writes nanoseconds as microseconds.
-    private void numbers(long... numbers) {
+    private void writeNumbers(long... numbers) {
         for (long number : numbers) {
             json.writeNumber(number < 0 ? -1 : number / 1000);
         }

@@ -15,15 +15,15 @@ public enum ValueUnit {
     NUMBER;
 
     private static final MathContext DIGITS = new MathContext(3);
-    private static final double FRACTIONS = 1000;
+    private static final double NO_DECIMALS_THRESHOLD = 1000;
 
     /// Formats a value in this unit.
-    public String text(double value) {
+    public String format(double value) {
         return switch (this) {
             case TIME -> Quantity.time(Math.round(value));
             case SHARE -> Quantity.share(value);
             case NUMBER ->
-                    Math.abs(value) >= FRACTIONS || value == Math.rint(value)
+                    Math.abs(value) >= NO_DECIMALS_THRESHOLD || value == Math.rint(value)
                             ? Quantity.count(Math.round(value))
                             : BigDecimal.valueOf(value)
                                     .round(DIGITS)
@@ -33,7 +33,9 @@ public enum ValueUnit {
     }
 
     /// Formats a value without trailing zeros, for axis labels.
-    String label(double value) {
-        return text(value).replaceFirst("\\.0+(?=s$)", "").replaceFirst("(\\.\\d*?)0+(?=s$)", "$1");
+    String axisLabel(double value) {
+        return format(value)
+                .replaceFirst("\\.0+(?=s$)", "")
+                .replaceFirst("(\\.\\d*?)0+(?=s$)", "$1");
     }
 }

@@ -8,7 +8,7 @@ import io.faultline.kernel.Observation;
 public record Aside(Observation what) implements Observation {
 
     /// Unwraps an observation if it is wrapped.
-    public static Observation open(Observation what) {
+    public static Observation unwrap(Observation what) {
         return what instanceof Aside(var inside) ? inside : what;
     }
 }

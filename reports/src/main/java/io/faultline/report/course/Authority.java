@@ -26,13 +26,13 @@ public final class Authority {
 
     private final Optional<String> name;
     private final Set<String> handlers = new HashSet<>();
-    private String holder;
+    private String activeController;
     private long term;
     private boolean holderIsStale;
 
     private Authority(Optional<String> name) {
         this.name = name;
-        this.holder = name.orElse(null);
+        this.activeController = name.orElse(null);
     }
 
     /// Follows whichever controller is in charge at the time.
@@ -66,7 +66,7 @@ public final class Authority {
     /// A trace from the viewpoint of the controller that produced an entry; for any other entry,
     /// from the viewpoint of the controller in charge.
     public static Trace behind(Trace.Entry entry, Trace trace) {
-        return Aside.open(entry.what()) instanceof ByAuthority
+        return Aside.unwrap(entry.what()) instanceof ByAuthority
                 ? named(Recovery.controllerOf(entry.actor()), trace)
                 : inCharge(trace);
     }
@@ -74,21 +74,23 @@ public final class Authority {
     /// The next entry's observation, wrapped in [Aside] if it is another controller's. Entries must
     /// be passed in order, from the first.
     public Observation hear(Trace.Entry entry) {
-        return name.isPresent() ? hearNamed(entry) : hearInCharge(entry);
+        return name.isPresent()
+                ? filterForNamedController(entry)
+                : filterForActiveController(entry);
     }
 
-    private Observation hearNamed(Trace.Entry entry) {
-        var what = Aside.open(entry.what());
+    private Observation filterForNamedController(Trace.Entry entry) {
+        var what = Aside.unwrap(entry.what());
         // The selected handler is presented to readers as the controller, not as a handler.
         boolean isAside =
                 what instanceof HandlerPlaced(var handler, _)
-                        ? handler.equals(holder)
+                        ? handler.equals(activeController)
                         : what instanceof ByAuthority
-                                && !Recovery.controllerOf(entry.actor()).equals(holder);
-        return isAside ? aside(entry.what(), what) : what;
+                                && !Recovery.controllerOf(entry.actor()).equals(activeController);
+        return isAside ? wrap(entry.what(), what) : what;
     }
 
-    private Observation hearInCharge(Trace.Entry entry) {
+    private Observation filterForActiveController(Trace.Entry entry) {
         var what = entry.what();
         if (what instanceof HandlerPlaced(var handler, _)) {
             handlers.add(handler);
@@ -97,21 +99,21 @@ public final class Authority {
             boolean takesOver =
                     what instanceof MandateTaken taken
                             ? taken.term() >= term
-                            : holder == null && !handlers.contains(who);
+                            : activeController == null && !handlers.contains(who);
             if (takesOver) {
-                holder = who;
+                activeController = who;
                 term = what instanceof MandateTaken taken ? taken.term() : term;
             }
-            if (what instanceof MandateTaken && who.equals(holder)) {
+            if (what instanceof MandateTaken && who.equals(activeController)) {
                 holderIsStale = !takesOver;
             }
-            return who.equals(holder) && !holderIsStale ? what : new Aside(what);
+            return who.equals(activeController) && !holderIsStale ? what : new Aside(what);
         }
         return what;
     }
 
     /// Wraps an observation, reusing the existing wrapper if there is one.
-    private static Observation aside(Observation before, Observation what) {
+    private static Observation wrap(Observation before, Observation what) {
         return before instanceof Aside ? before : new Aside(what);
     }
 

@@ -44,24 +44,24 @@ import java.util.TreeSet;
 public final class Buckets {
 
     private final SortedMap<Integer, Bucket> buckets = new TreeMap<>();
-    private final Map<NodeId, SortedSet<PartitionId>> hosted = new HashMap<>();
+    private final Map<NodeId, SortedSet<PartitionId>> hostedShards = new HashMap<>();
     private final Map<PartitionId, SortedSet<Integer>> served = new HashMap<>();
-    private final Set<PartitionId> out = new HashSet<>();
-    private final Map<PartitionId, SimTime> paused = new HashMap<>();
+    private final Set<PartitionId> unavailableShards = new HashSet<>();
+    private final Map<PartitionId, SimTime> pausedSince = new HashMap<>();
     private final Map<PartitionId, Fence> fences = new HashMap<>();
-    private final List<Reader> readers = new ArrayList<>();
-    private Duration lost = Duration.ZERO;
+    private final List<Reader> listeners = new ArrayList<>();
+    private Duration lostWriteWindow = Duration.ZERO;
 
     private static final class Bucket {
-        final SortedMap<PartitionId, Long> servers = new TreeMap<>();
+        final SortedMap<PartitionId, Long> epochByServingShard = new TreeMap<>();
         final int replicas;
-        int missing;
-        long newest = 1;
+        int missingReplicas;
+        long newestEpoch = 1;
         SimTime lastServed = SimTime.ZERO;
 
         Bucket(PartitionId owner, int replicas) {
             this.replicas = replicas;
-            servers.put(owner, newest);
+            epochByServingShard.put(owner, newestEpoch);
         }
     }
 
@@ -72,7 +72,7 @@ public final class Buckets {
     @FunctionalInterface
     public interface Reader {
         /// Called when an entry may have changed a bucket's state.
-        void changed(Trace.Entry entry, int bucket);
+        void onBucketChanged(Trace.Entry entry, int bucket);
     }
 
     Buckets(Course course) {
@@ -81,25 +81,27 @@ public final class Buckets {
         }
         course.on(PartitionPlaced.class)
                 .then((_, placed) ->
-                        hosted.computeIfAbsent(placed.node(), _ -> new TreeSet<>())
+                        hostedShards
+                                .computeIfAbsent(placed.node(), _ -> new TreeSet<>())
                                 .add(placed.partition()));
-        course.on(BucketObserved.class).then(this::see);
-        course.on(NodeCrashed.class).then((entry, it) -> down(entry, it.node()));
-        course.on(NodeStopped.class).then((entry, it) -> down(entry, it.node()));
+        course.on(BucketObserved.class).then(this::onBucketEvent);
+        course.on(NodeCrashed.class).then((entry, it) -> onNodeDown(entry, it.node()));
+        course.on(NodeStopped.class).then((entry, it) -> onNodeDown(entry, it.node()));
         course.on(NodePaused.class)
                 .then((entry, it) -> {
-                    hosted(it.node()).forEach(partition -> paused.put(partition, entry.time()));
-                    changed(entry, servedAt(it.node()));
+                    hostedShards(it.node())
+                            .forEach(partition -> pausedSince.put(partition, entry.time()));
+                    notifyListeners(entry, servedAt(it.node()));
                 });
         course.on(NodeResumed.class)
                 .then((entry, it) -> {
-                    hosted(it.node()).forEach(paused::remove);
-                    changed(entry, servedAt(it.node()));
+                    hostedShards(it.node()).forEach(pausedSince::remove);
+                    notifyListeners(entry, servedAt(it.node()));
                 });
         course.on(SelfStopped.class)
                 .then((entry, it) -> {
                     boolean isStricter =
-                            hosted(it.node()).stream()
+                            hostedShards(it.node()).stream()
                                     .map(this::refusal)
                                     .anyMatch(now -> it.reaction().refusal().compareTo(now) > 0);
                     if (isStricter && it.reaction() != Reaction.EXIT) {
@@ -111,25 +113,25 @@ public final class Buckets {
                 .then((entry, it) -> fence(entry, it.node(), Refusal.NOTHING));
         course.on(PartitionDown.class)
                 .then((entry, it) -> {
-                    out.add(it.partition());
-                    changed(entry, servedBy(it.partition()));
+                    unavailableShards.add(it.partition());
+                    notifyListeners(entry, servedBy(it.partition()));
                 });
         course.on(PartitionUp.class)
                 .then((entry, it) -> {
-                    out.remove(it.partition());
-                    changed(entry, servedBy(it.partition()));
+                    unavailableShards.remove(it.partition());
+                    notifyListeners(entry, servedBy(it.partition()));
                 });
     }
 
     private void fence(Trace.Entry entry, NodeId node, Refusal refusal) {
-        for (var partition : hosted(node)) {
+        for (var partition : hostedShards(node)) {
             if (refusal == Refusal.NOTHING) {
                 fences.remove(partition);
             } else {
                 fences.put(partition, new Fence(refusal, lastWrite(partition, entry.time())));
             }
         }
-        changed(entry, servedAt(node));
+        notifyListeners(entry, servedAt(node));
     }
 
     private Refusal refusal(PartitionId partition) {
@@ -140,19 +142,19 @@ public final class Buckets {
     /// When a shard last accepted a write, assuming that clients write continuously.
     private SimTime lastWrite(PartitionId partition, SimTime now) {
         var fence = fences.get(partition);
-        return fence == null ? paused.getOrDefault(partition, now) : fence.since;
+        return fence == null ? pausedSince.getOrDefault(partition, now) : fence.since;
     }
 
     /// Registers a listener for every bucket whose state may have changed.
     public void onChange(Reader reader) {
-        readers.add(reader);
+        listeners.add(reader);
     }
 
-    private void changed(Trace.Entry entry, Collection<Integer> which) {
-        readers.forEach(reader -> which.forEach(bucket -> reader.changed(entry, bucket)));
+    private void notifyListeners(Trace.Entry entry, Collection<Integer> which) {
+        listeners.forEach(reader -> which.forEach(bucket -> reader.onBucketChanged(entry, bucket)));
     }
 
-    private void see(Trace.Entry entry, BucketObserved what) {
+    private void onBucketEvent(Trace.Entry entry, BucketObserved what) {
         if (buckets.isEmpty() && !(what instanceof BucketPlaced)) {
             return; // a trace of a part of the system, such as migrations alone
         }
@@ -160,33 +162,33 @@ public final class Buckets {
             case BucketPlaced(var bucket, var owner, var replicas, _) -> {
                 buckets.put(bucket, new Bucket(owner, replicas.size()));
                 servedBy(owner).add(bucket);
-                changed(entry, List.of(bucket));
+                notifyListeners(entry, List.of(bucket));
             }
             case BucketAssigned(var bucket, _, _, var replicas) -> {
                 var known = buckets.get(bucket);
-                known.missing = known.replicas - replicas.size();
-                changed(entry, List.of(bucket));
+                known.missingReplicas = known.replicas - replicas.size();
+                notifyListeners(entry, List.of(bucket));
             }
             case BucketTaken taken -> {
                 var known = buckets.get(taken.bucket());
-                lost = lost(known, taken, entry.time());
-                known.servers.put(taken.partition(), taken.epoch());
-                known.newest = Math.max(known.newest, taken.epoch());
+                lostWriteWindow = lostWriteWindow(known, taken, entry.time());
+                known.epochByServingShard.put(taken.partition(), taken.epoch());
+                known.newestEpoch = Math.max(known.newestEpoch, taken.epoch());
                 servedBy(taken.partition()).add(taken.bucket());
-                changed(entry, List.of(taken.bucket()));
+                notifyListeners(entry, List.of(taken.bucket()));
             }
             case BucketReleased(var bucket, var partition, _) -> {
-                stop(bucket, partition, entry.time());
+                stopServing(bucket, partition, entry.time());
                 servedBy(partition).remove(bucket);
-                changed(entry, List.of(bucket));
+                notifyListeners(entry, List.of(bucket));
             }
             case BucketCopied _, BucketLost _ -> {}
         }
     }
 
     /// The shards on a node, in order of rank.
-    public SortedSet<PartitionId> hosted(NodeId node) {
-        return hosted.getOrDefault(node, new TreeSet<>());
+    public SortedSet<PartitionId> hostedShards(NodeId node) {
+        return hostedShards.getOrDefault(node, new TreeSet<>());
     }
 
     private SortedSet<Integer> servedBy(PartitionId partition) {
@@ -195,24 +197,24 @@ public final class Buckets {
 
     private SortedSet<Integer> servedAt(NodeId node) {
         var all = new TreeSet<Integer>();
-        hosted(node).forEach(partition -> all.addAll(servedBy(partition)));
+        hostedShards(node).forEach(partition -> all.addAll(servedBy(partition)));
         return all;
     }
 
-    private void down(Trace.Entry entry, NodeId node) {
+    private void onNodeDown(Trace.Entry entry, NodeId node) {
         var concerned = servedAt(node);
-        for (var partition : hosted(node)) {
-            servedBy(partition).forEach(bucket -> stop(bucket, partition, entry.time()));
+        for (var partition : hostedShards(node)) {
+            servedBy(partition).forEach(bucket -> stopServing(bucket, partition, entry.time()));
             servedBy(partition).clear();
-            paused.remove(partition);
+            pausedSince.remove(partition);
         }
-        changed(entry, concerned);
+        notifyListeners(entry, concerned);
     }
 
-    private void stop(int bucket, PartitionId partition, SimTime now) {
+    private void stopServing(int bucket, PartitionId partition, SimTime now) {
         var known = buckets.get(bucket);
-        Long epoch = known.servers.remove(partition);
-        if (epoch != null && epoch == known.newest) {
+        Long epoch = known.epochByServingShard.remove(partition);
+        if (epoch != null && epoch == known.newestEpoch) {
             known.lastServed = lastWrite(partition, now);
         }
     }
@@ -230,47 +232,48 @@ public final class Buckets {
     /// Whether the owner with the newest epoch serves the bucket and is available.
     public boolean isServed(int bucket) {
         var known = buckets.get(bucket);
-        return known.servers.entrySet().stream()
+        return known.epochByServingShard.entrySet().stream()
                 .anyMatch(server ->
-                        server.getValue() == known.newest && !out.contains(server.getKey()));
+                        server.getValue() == known.newestEpoch
+                                && !unavailableShards.contains(server.getKey()));
     }
 
     /// The shards that still serve a bucket although another has taken it with a newer epoch, in
     /// order of rank.
-    public List<PartitionId> stale(int bucket) {
+    public List<PartitionId> staleOwners(int bucket) {
         var known = buckets.get(bucket);
-        return known.servers.entrySet().stream()
-                .filter(server -> server.getValue() < known.newest)
+        return known.epochByServingShard.entrySet().stream()
+                .filter(server -> server.getValue() < known.newestEpoch)
                 .map(Map.Entry::getKey)
-                .filter(partition -> !paused.containsKey(partition))
+                .filter(partition -> !pausedSince.containsKey(partition))
                 .filter(partition -> refusal(partition) != Refusal.ALL)
                 .toList();
     }
 
     /// The shards that accept writes to a bucket, oldest epoch first.
     public List<PartitionId> writers(int bucket) {
-        return buckets.get(bucket).servers.entrySet().stream()
+        return buckets.get(bucket).epochByServingShard.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
-                .filter(it -> !paused.containsKey(it) && !fences.containsKey(it))
+                .filter(it -> !pausedSince.containsKey(it) && !fences.containsKey(it))
                 .toList();
     }
 
     /// Whether a bucket has fewer replicas than at the start, as far as the controller knows.
     public boolean lacksReplicas(int bucket) {
-        return buckets.get(bucket).missing > 0;
+        return buckets.get(bucket).missingReplicas > 0;
     }
 
     /// The window of writes lost in the latest takeover: the time between the new owner's copy and
     /// the previous owner's last write.
-    public Duration lost() {
-        return lost;
+    public Duration lostWriteWindow() {
+        return lostWriteWindow;
     }
 
-    private Duration lost(Bucket known, BucketTaken taken, SimTime now) {
+    private Duration lostWriteWindow(Bucket known, BucketTaken taken, SimTime now) {
         long last =
-                known.servers.entrySet().stream()
-                        .filter(server -> server.getValue() == known.newest)
+                known.epochByServingShard.entrySet().stream()
+                        .filter(server -> server.getValue() == known.newestEpoch)
                         .map(server -> lastWrite(server.getKey(), now))
                         .findFirst()
                         .orElse(known.lastServed)

@@ -8,32 +8,32 @@ import io.faultline.kernel.Trace;
 /// continues, and the trace is copied only if an entry has to be wrapped.
 public final class ControllerTrace {
 
-    private final Trace whole;
+    private final Trace fullTrace;
     private final Authority authority;
-    private Retelling told;
-    private int heard;
+    private Retelling filteredTrace;
+    private int entriesRead;
 
     /// @param authority must not have seen any entry yet
-    public ControllerTrace(Trace whole, Authority authority) {
-        this.whole = whole;
+    public ControllerTrace(Trace fullTrace, Authority authority) {
+        this.fullTrace = fullTrace;
         this.authority = authority;
     }
 
     /// The filtered trace so far. Call again after the run has continued.
     public Trace trace() {
-        for (; heard < whole.size(); heard++) {
-            var entry = whole.get(heard);
+        for (; entriesRead < fullTrace.size(); entriesRead++) {
+            var entry = fullTrace.get(entriesRead);
             var what = authority.hear(entry);
-            if (told == null && what != entry.what()) {
-                told = new Retelling();
-                for (int i = 0; i < heard; i++) {
-                    told.add(whole.get(i), whole.get(i).what());
+            if (filteredTrace == null && what != entry.what()) {
+                filteredTrace = new Retelling();
+                for (int i = 0; i < entriesRead; i++) {
+                    filteredTrace.add(fullTrace.get(i), fullTrace.get(i).what());
                 }
             }
-            if (told != null) {
-                told.add(entry, what);
+            if (filteredTrace != null) {
+                filteredTrace.add(entry, what);
             }
         }
-        return told == null ? whole : told.trace();
+        return filteredTrace == null ? fullTrace : filteredTrace.trace();
     }
 }

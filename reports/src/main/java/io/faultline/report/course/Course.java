@@ -27,30 +27,33 @@ import java.util.function.Supplier;
 /// trackers must be requested before the first observation is [read][#read].
 public final class Course {
 
-    private static final Comparator<Reader> BY_TURN = Comparator.comparingInt(Reader::turn);
+    private static final Comparator<Reader> NOTIFICATION_ORDER =
+            Comparator.comparingInt(Reader::order);
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // nothing is in it
     private static final BiConsumer<Trace.Entry, Observation>[] NOBODY = new BiConsumer[0];
 
     private final Supplier<Trace> trace;
-    private final Predicate<Class<?>> expected;
+    private final Predicate<Class<?>> mayOccur;
     private final Servers servers;
     private final RecordedRequests requests;
-    private final Map<Class<?>, Object> known = new HashMap<>();
-    private final Map<Class<?>, List<Reader>> readers = new HashMap<>();
-    private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> concerned = new HashMap<>();
-    private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> concernedByOthers =
+    private final Map<Class<?>, Object> sharedTracker = new HashMap<>();
+    private final Map<Class<?>, List<Reader>> subscribers = new HashMap<>();
+    private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> subscriberCache =
+            new HashMap<>();
+    private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> asideSubscriberCache =
             new HashMap<>();
     private final List<Runnable> afterwards = new ArrayList<>();
-    private boolean isLearning;
-    private int joined;
+    private boolean isCreatingTracker;
+    private int subscriberCount;
     private Trace.Entry last;
     private int read;
     private ClientHistory clientHistory;
 
-    /// @param turn the position in the notification order
-    /// @param ofAll whether the subscriber also receives observations wrapped in [Aside]
-    private record Reader(int turn, boolean ofAll, BiConsumer<Trace.Entry, Observation> reader) {}
+    /// @param order the position in the notification order
+    /// @param includesAside whether the subscriber also receives observations wrapped in [Aside]
+    private record Reader(
+            int order, boolean includesAside, BiConsumer<Trace.Entry, Observation> callback) {}
 
     /// @param trace the trace of a finished run, from one controller's viewpoint
     public Course(Trace trace) {
@@ -63,16 +66,16 @@ public final class Course {
         this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers, requests);
     }
 
-    /// @param expected whether there can be observations of a kind
+    /// @param mayOccur whether there can be observations of a kind
     private Course(
             Supplier<Trace> trace,
-            Predicate<Class<?>> expected,
+            Predicate<Class<?>> mayOccur,
             Servers servers,
             RecordedRequests requests) {
         this.requests = requests;
         this.servers = servers;
         this.trace = trace;
-        this.expected = expected;
+        this.mayOccur = mayOccur;
     }
 
     /// Replays a run from the viewpoint of one authority.
@@ -99,7 +102,7 @@ public final class Course {
     /// The calls of the run's clients. All readers share them; they are read again only if the run
     /// has continued.
     public ClientHistory clientHistory() {
-        if (clientHistory == null || clientHistory.entries() != trace().size()) {
+        if (clientHistory == null || clientHistory.entryCount() != trace().size()) {
             clientHistory = ClientHistory.of(trace(), servers, requests);
         }
         return clientHistory;
@@ -109,7 +112,7 @@ public final class Course {
     ///
     /// @param kind an observation class or a common supertype
     public boolean has(Class<?> kind) {
-        return expected.test(kind);
+        return mayOccur.test(kind);
     }
 
     /// A subscription to a kind of observation, completed by supplying the subscriber.
@@ -123,16 +126,16 @@ public final class Course {
     ///
     /// @param kind an observation class or a common supertype
     public <O> On<O> on(Class<O> kind) {
-        return reader -> join(kind, false, reader);
+        return reader -> subscribe(kind, false, reader);
     }
 
     /// Like [#on], but includes the views and decisions of all controllers.
     public <O> On<O> onAll(Class<O> kind) {
-        return reader -> join(kind, true, reader);
+        return reader -> subscribe(kind, true, reader);
     }
 
     @SuppressWarnings("unchecked") // it is told of no others
-    private <O> void join(Class<O> kind, boolean ofAll, BiConsumer<Trace.Entry, O> reader) {
+    private <O> void subscribe(Class<O> kind, boolean ofAll, BiConsumer<Trace.Entry, O> reader) {
         if (read > 0) {
             throw new IllegalStateException(
                     "a reader of %s has missed %s observations".formatted(kind, read));
@@ -140,8 +143,9 @@ public final class Course {
         if (!has(kind)) {
             return;
         }
-        int turn = isLearning ? joined++ - Integer.MAX_VALUE : joined++;
-        readers.computeIfAbsent(kind, _ -> new ArrayList<>())
+        int turn = isCreatingTracker ? subscriberCount++ - Integer.MAX_VALUE : subscriberCount++;
+        subscribers
+                .computeIfAbsent(kind, _ -> new ArrayList<>())
                 .add(new Reader(turn, ofAll, (BiConsumer<Trace.Entry, Observation>) reader));
     }
 
@@ -168,135 +172,138 @@ public final class Course {
     public void readUntil(int end) {
         int from = read;
         read = Math.max(read, end);
-        if (readers.isEmpty()) {
+        if (subscribers.isEmpty()) {
             return;
         }
         // Most observations are of the same kind as the one before.
         Class<?> type = null;
         var those = NOBODY;
-        for (var entry : trace().from(from, this::concerns)) {
+        for (var entry : trace().from(from, this::hasSubscribers)) {
             if (entry.index() >= end) {
                 break;
             }
             if (!afterwards.isEmpty() && last != null && entry.time().isAfter(last.time())) {
-                settle();
+                runDeferredActions();
             }
             last = entry;
             var what = entry.what();
             if (what instanceof Aside(var inside)) {
-                tell(
-                        concernedByOthers.computeIfAbsent(inside.getClass(), this::all),
+                notifySubscribers(
+                        asideSubscriberCache.computeIfAbsent(
+                                inside.getClass(), this::asideSubscribers),
                         entry,
                         inside);
                 continue;
             }
             if (what.getClass() != type) {
                 type = what.getClass();
-                those = concerned.get(type);
+                those = subscriberCache.get(type);
             }
-            tell(those, entry, what);
+            notifySubscribers(those, entry, what);
         }
-        settle();
+        runDeferredActions();
     }
 
-    private boolean concerns(Class<?> type) {
+    private boolean hasSubscribers(Class<?> type) {
         return type == Aside.class
-                ? readers.values().stream().flatMap(List::stream).anyMatch(Reader::ofAll)
-                : concerned.computeIfAbsent(type, this::ofOne).length > 0;
+                ? subscribers.values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(Reader::includesAside)
+                : subscriberCache.computeIfAbsent(type, this::directSubscribers).length > 0;
     }
 
-    private static void tell(
+    private static void notifySubscribers(
             BiConsumer<Trace.Entry, Observation>[] those, Trace.Entry entry, Observation what) {
         for (var it : those) {
             it.accept(entry, what);
         }
     }
 
-    private void settle() {
+    private void runDeferredActions() {
         for (int i = 0; i < afterwards.size(); i++) {
             afterwards.get(i).run();
         }
         afterwards.clear();
     }
 
-    private BiConsumer<Trace.Entry, Observation>[] ofOne(Class<?> type) {
-        return those(type, false);
+    private BiConsumer<Trace.Entry, Observation>[] directSubscribers(Class<?> type) {
+        return subscribersOf(type, false);
     }
 
-    private BiConsumer<Trace.Entry, Observation>[] all(Class<?> type) {
-        return those(type, true);
+    private BiConsumer<Trace.Entry, Observation>[] asideSubscribers(Class<?> type) {
+        return subscribersOf(type, true);
     }
 
     /// The subscribers to an observation type, in notification order.
     ///
     /// @param areAside whether the observations are wrapped in [Aside]
-    private BiConsumer<Trace.Entry, Observation>[] those(Class<?> type, boolean areAside) {
+    private BiConsumer<Trace.Entry, Observation>[] subscribersOf(Class<?> type, boolean areAside) {
         var those = new ArrayList<Reader>();
-        for (var of : readers.entrySet()) {
+        for (var of : subscribers.entrySet()) {
             if (of.getKey().isAssignableFrom(type)) {
                 for (var it : of.getValue()) {
-                    if (it.ofAll || !areAside) {
+                    if (it.includesAside || !areAside) {
                         those.add(it);
                     }
                 }
             }
         }
-        those.sort(BY_TURN);
+        those.sort(NOTIFICATION_ORDER);
         var told = Arrays.copyOf(NOBODY, those.size());
         for (int i = 0; i < told.length; i++) {
-            told[i] = those.get(i).reader;
+            told[i] = those.get(i).callback;
         }
         return told;
     }
 
     /// The shared state tracker of a class, created on first use.
-    private <K> K known(Class<K> kind, Function<Course, K> begin) {
-        if (!known.containsKey(kind)) {
-            boolean before = isLearning;
-            isLearning = true;
-            known.put(kind, begin.apply(this));
-            isLearning = before;
+    private <K> K sharedTracker(Class<K> kind, Function<Course, K> begin) {
+        if (!sharedTracker.containsKey(kind)) {
+            boolean before = isCreatingTracker;
+            isCreatingTracker = true;
+            sharedTracker.put(kind, begin.apply(this));
+            isCreatingTracker = before;
         }
-        return kind.cast(known.get(kind));
+        return kind.cast(sharedTracker.get(kind));
     }
 
     /// The ground truth: which shards are actually down, and since when.
     public Truth truth() {
-        return known(Truth.class, Truth::new);
+        return sharedTracker(Truth.class, Truth::new);
     }
 
     /// The controller's view of the shards.
     public Belief belief() {
-        return known(Belief.class, Belief::new);
+        return sharedTracker(Belief.class, Belief::new);
     }
 
     /// Which members lead, and which only consider themselves leader.
     public Leaders leaders() {
-        return known(Leaders.class, Leaders::new);
+        return sharedTracker(Leaders.class, Leaders::new);
     }
 
     /// Which shard serves which bucket.
     public Buckets buckets() {
-        return known(Buckets.class, Buckets::new);
+        return sharedTracker(Buckets.class, Buckets::new);
     }
 
     /// The view of each handler.
     public Handlers handlers() {
-        return known(Handlers.class, Handlers::new);
+        return sharedTracker(Handlers.class, Handlers::new);
     }
 
     /// Which peers have excluded which others.
-    public PeerExclusionTracker separations() {
-        return known(PeerExclusionTracker.class, PeerExclusionTracker::new);
+    public PeerExclusionTracker peerExclusions() {
+        return sharedTracker(PeerExclusionTracker.class, PeerExclusionTracker::new);
     }
 
     /// Which failure declarations were unnecessary.
-    public UnnecessaryFailureTracker comebacks() {
-        return known(UnnecessaryFailureTracker.class, UnnecessaryFailureTracker::new);
+    public UnnecessaryFailureTracker unnecessaryFailures() {
+        return sharedTracker(UnnecessaryFailureTracker.class, UnnecessaryFailureTracker::new);
     }
 
     /// Where shards are placed.
-    public PlacementTracker whereabouts() {
-        return known(PlacementTracker.class, PlacementTracker::new);
+    public PlacementTracker placements() {
+        return sharedTracker(PlacementTracker.class, PlacementTracker::new);
     }
 }

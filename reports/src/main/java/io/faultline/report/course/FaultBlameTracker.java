@@ -35,108 +35,113 @@ import java.util.function.Function;
 final class FaultBlameTracker {
 
     private final Course course;
-    private final SequencedMap<InjectionId, Trace.Entry> active = new LinkedHashMap<>();
-    private final Map<PartitionId, Trace.Entry> down = new HashMap<>();
+    private final SequencedMap<InjectionId, Trace.Entry> activeInjections = new LinkedHashMap<>();
+    private final Map<PartitionId, Trace.Entry> downSince = new HashMap<>();
     private final Map<PartitionId, Trace.Entry> takeovers = new HashMap<>();
-    private final Map<PartitionId, FaultInjected> responsible = new HashMap<>();
-    private final Map<PartitionId, Optional<String>> ofFailure = new HashMap<>();
+    private final Map<PartitionId, FaultInjected> responsibleFaults = new HashMap<>();
+    private final Map<PartitionId, Optional<String>> faultKindAtFailure = new HashMap<>();
     private final Set<PartitionId> failed = new HashSet<>();
 
     FaultBlameTracker(Course course, Function<NodeId, List<PartitionId>> hosted) {
         this.course = course;
-        course.on(FaultInjected.class).then((entry, it) -> active.put(InjectionId.of(it), entry));
-        course.on(FaultHealed.class).then((_, it) -> healed(InjectionId.of(it)));
-        course.on(PartitionDown.class).then((entry, it) -> lost(entry, it.partition()));
+        course.on(FaultInjected.class)
+                .then((entry, it) -> activeInjections.put(InjectionId.of(it), entry));
+        course.on(FaultHealed.class).then((_, it) -> onFaultHealed(InjectionId.of(it)));
+        course.on(PartitionDown.class).then((entry, it) -> onShardDown(entry, it.partition()));
         course.on(PartitionUp.class)
                 .then((_, it) -> {
-                    down.remove(it.partition());
+                    downSince.remove(it.partition());
                     takeovers.remove(it.partition());
                 });
-        course.on(NodeCrashed.class).then((entry, it) -> crashed(entry, hosted.apply(it.node())));
-        course.on(NodeStopped.class).then((entry, it) -> crashed(entry, hosted.apply(it.node())));
-        course.on(NodeResumed.class).then((_, it) -> released(hosted.apply(it.node())));
-        course.on(NodeRestarted.class).then((_, it) -> released(hosted.apply(it.node())));
-        course.on(StatusChanged.class).then((_, it) -> changed(it.partition(), it.to()));
+        course.on(NodeCrashed.class)
+                .then((entry, it) -> onNodeCrashed(entry, hosted.apply(it.node())));
+        course.on(NodeStopped.class)
+                .then((entry, it) -> onNodeCrashed(entry, hosted.apply(it.node())));
+        course.on(NodeResumed.class).then((_, it) -> onShardsReleased(hosted.apply(it.node())));
+        course.on(NodeRestarted.class).then((_, it) -> onShardsReleased(hosted.apply(it.node())));
+        course.on(StatusChanged.class).then((_, it) -> onStatusChanged(it.partition(), it.to()));
     }
 
-    Optional<String> kind(PartitionId partition) {
-        return ofFailure.getOrDefault(partition, current(partition));
+    Optional<String> faultKind(PartitionId partition) {
+        return faultKindAtFailure.getOrDefault(partition, currentFaultKind(partition));
     }
 
     Optional<Trace.Entry> takeover(PartitionId partition) {
         return Optional.ofNullable(takeovers.get(partition));
     }
 
-    private Optional<String> current(PartitionId partition) {
-        return Optional.ofNullable(responsible.get(partition)).map(FaultInjected::kind);
+    private Optional<String> currentFaultKind(PartitionId partition) {
+        return Optional.ofNullable(responsibleFaults.get(partition)).map(FaultInjected::kind);
     }
 
-    private void changed(PartitionId partition, PartitionStatus to) {
+    private void onStatusChanged(PartitionId partition, PartitionStatus to) {
         if (to == PartitionStatus.FAILED) {
             failed.add(partition);
-            ofFailure.put(partition, current(partition));
+            faultKindAtFailure.put(partition, currentFaultKind(partition));
         } else if (!failed.remove(partition) || to == PartitionStatus.SUSPECTED) {
-            ofFailure.remove(partition);
+            faultKindAtFailure.remove(partition);
         }
     }
 
-    private void lost(Trace.Entry entry, PartitionId partition) {
-        down.put(partition, entry);
+    private void onShardDown(Trace.Entry entry, PartitionId partition) {
+        downSince.put(partition, entry);
         if (!failed.contains(partition)) {
-            ofFailure.remove(partition);
+            faultKindAtFailure.remove(partition);
         }
-        behind(entry).ifPresent(fault -> responsible.put(partition, fault));
+        causingFault(entry).ifPresent(fault -> responsibleFaults.put(partition, fault));
     }
 
     /// A node that stops itself, or is killed by its health checks, does so because of the fault
     /// that is already responsible.
-    private void crashed(Trace.Entry entry, List<PartitionId> partitions) {
+    private void onNodeCrashed(Trace.Entry entry, List<PartitionId> partitions) {
         if (entry.cause() != Trace.NO_CAUSE
                 && course.trace().get(entry.cause()).what() instanceof SelfStopped) {
             return;
         }
         for (var partition : partitions) {
-            if (down.containsKey(partition)) {
-                behind(entry).ifPresent(fault -> handOver(partition, fault, entry));
+            if (downSince.containsKey(partition)) {
+                causingFault(entry).ifPresent(fault -> transferBlame(partition, fault, entry));
             }
         }
     }
 
-    private void healed(InjectionId strike) {
-        active.remove(strike);
-        released(
-                down.keySet().stream()
-                        .filter(responsible::containsKey)
-                        .filter(it -> InjectionId.of(responsible.get(it)).equals(strike))
+    private void onFaultHealed(InjectionId strike) {
+        activeInjections.remove(strike);
+        onShardsReleased(
+                downSince.keySet().stream()
+                        .filter(responsibleFaults::containsKey)
+                        .filter(it -> InjectionId.of(responsibleFaults.get(it)).equals(strike))
                         .toList());
     }
 
     /// If the shards are still down after this instant, a later fault is the reason.
-    private void released(Collection<PartitionId> partitions) {
-        course.afterwards(() -> partitions.stream().filter(down::containsKey).forEach(this::pass));
+    private void onShardsReleased(Collection<PartitionId> partitions) {
+        course.afterwards(() ->
+                partitions.stream().filter(downSince::containsKey).forEach(this::reassignBlame));
     }
 
-    private void pass(PartitionId partition) {
-        var since = down.get(partition).time();
-        for (var entry : active.sequencedValues().reversed()) {
+    private void reassignBlame(PartitionId partition) {
+        var since = downSince.get(partition).time();
+        for (var entry : activeInjections.sequencedValues().reversed()) {
             if (entry.time().isBefore(since)) {
                 return;
             }
             var fault = (FaultInjected) entry.what();
-            if (!fault.equals(responsible.get(partition)) && fault.targets().contains(partition)) {
-                handOver(partition, fault, entry);
+            if (!fault.equals(responsibleFaults.get(partition))
+                    && fault.targets().contains(partition)) {
+                transferBlame(partition, fault, entry);
                 return;
             }
         }
     }
 
-    private void handOver(PartitionId partition, FaultInjected fault, Trace.Entry entry) {
-        if (!fault.equals(responsible.put(partition, fault))) {
+    private void transferBlame(PartitionId partition, FaultInjected fault, Trace.Entry entry) {
+        if (!fault.equals(responsibleFaults.put(partition, fault))) {
             takeovers.put(partition, entry);
         }
     }
 
-    private Optional<FaultInjected> behind(Trace.Entry entry) {
+    private Optional<FaultInjected> causingFault(Trace.Entry entry) {
         for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
             at = course.trace().get(at.cause());
             if (at.what() instanceof FaultInjected fault) {

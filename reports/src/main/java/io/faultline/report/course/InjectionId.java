@@ -32,7 +32,7 @@ public record InjectionId(int fault, int occurrence) implements Comparable<Injec
 
     /// The injection at the root of an entry's causal chain, which may be the entry itself; empty
     /// if no fault caused the entry.
-    public static Optional<InjectionId> behind(Trace.Entry entry, Trace trace) {
+    public static Optional<InjectionId> rootCauseOf(Trace.Entry entry, Trace trace) {
         var at = entry;
         while (!(at.what() instanceof FaultInjected) && at.cause() != Trace.NO_CAUSE) {
             at = trace.get(at.cause());

@@ -39,15 +39,17 @@ import java.util.function.Consumer;
 /// itself included; any other leader is stale or not yet established.
 public final class Leaders {
 
-    private final List<Consumer<Trace.Entry>> changed = new ArrayList<>();
+    private final List<Consumer<Trace.Entry>> listeners = new ArrayList<>();
     private final Set<NodeId> members = new HashSet<>(); // counted, never iterated
     private final Set<NodeId> paused = new HashSet<>(); // asked for members, never iterated
-    private final Set<NodeId> out = new HashSet<>(); // asked for members, never iterated
-    private final Set<NodeId> outOfReach = new HashSet<>(); // asked for members, never iterated
-    private final Map<PartitionId, NodeId> homes = new HashMap<>(); // looked up, never iterated
-    private final Map<NodeId, Lead> leads = new LinkedHashMap<>();
-    private final Map<NodeId, Lead> follows = new HashMap<>(); // looked up, never iterated
-    private final Map<Lead, Integer> followers = new HashMap<>(); // looked up, never iterated
+    private final Set<NodeId> downNodes = new HashSet<>(); // asked for members, never iterated
+    private final Set<NodeId> unreachableNodes =
+            new HashSet<>(); // asked for members, never iterated
+    private final Map<PartitionId, NodeId> nodeByShard =
+            new HashMap<>(); // looked up, never iterated
+    private final Map<NodeId, Lead> claimedLeaderships = new LinkedHashMap<>();
+    private final Map<NodeId, Lead> leaderByFollower = new HashMap<>(); // looked up, never iterated
+    private final Map<Lead, Integer> followerCounts = new HashMap<>(); // looked up, never iterated
 
     /// A member's leadership of one term.
     public record Lead(NodeId node, long term) {
@@ -64,61 +66,63 @@ public final class Leaders {
         course.on(PartitionPlaced.class)
                 .then((_, placed) -> {
                     members.add(placed.node());
-                    homes.put(placed.partition(), placed.node());
+                    nodeByShard.put(placed.partition(), placed.node());
                 });
-        on(course, PartitionDown.class, lost -> out.add(homes.get(lost.partition())));
-        on(course, PartitionUp.class, back -> out.remove(homes.get(back.partition())));
-        on(course, LeadOutOfReach.class, far -> outOfReach.add(far.node()));
-        on(course, LeadInReach.class, near -> outOfReach.remove(near.node()));
-        on(course, NodeCrashed.class, crashed -> stop(crashed.node()));
-        on(course, NodeStopped.class, stopped -> stop(stopped.node()));
+        on(course, PartitionDown.class, lost -> downNodes.add(nodeByShard.get(lost.partition())));
+        on(course, PartitionUp.class, back -> downNodes.remove(nodeByShard.get(back.partition())));
+        on(course, LeadOutOfReach.class, far -> unreachableNodes.add(far.node()));
+        on(course, LeadInReach.class, near -> unreachableNodes.remove(near.node()));
+        on(course, NodeCrashed.class, crashed -> onNodeStopped(crashed.node()));
+        on(course, NodeStopped.class, stopped -> onNodeStopped(stopped.node()));
         on(course, NodePaused.class, stalled -> paused.add(stalled.node()));
         on(course, NodeResumed.class, resumed -> paused.remove(resumed.node()));
-        on(course, VoteAsked.class, this::see);
-        on(course, VoteGiven.class, this::see);
-        on(course, LeaderElected.class, this::see);
-        on(course, LeaderFollowed.class, this::see);
-        on(course, LeaderSteppedDown.class, this::see);
+        on(course, VoteAsked.class, this::onElectionEvent);
+        on(course, VoteGiven.class, this::onElectionEvent);
+        on(course, LeaderElected.class, this::onElectionEvent);
+        on(course, LeaderFollowed.class, this::onElectionEvent);
+        on(course, LeaderSteppedDown.class, this::onElectionEvent);
     }
 
     private <O> void on(Course course, Class<O> kind, Consumer<O> learn) {
         course.on(kind)
                 .then((entry, what) -> {
                     learn.accept(what);
-                    changed.forEach(it -> it.accept(entry));
+                    listeners.forEach(it -> it.accept(entry));
                 });
     }
 
     /// Registers a listener for every observation that may have changed who leads or follows.
     public void onChange(Consumer<Trace.Entry> reader) {
-        changed.add(reader);
+        listeners.add(reader);
     }
 
-    private void see(ElectionObserved election) {
+    private void onElectionEvent(ElectionObserved election) {
         switch (election) {
-            case VoteAsked(var node, var term, var trial) when !trial -> leave(node, term);
-            case VoteGiven(var voter, _, var term) -> leave(voter, term);
+            case VoteAsked(var node, var term, var trial) when !trial ->
+                    unfollowOlderTerm(node, term);
+            case VoteGiven(var voter, _, var term) -> unfollowOlderTerm(voter, term);
             case LeaderElected(var node, var term) -> {
                 var lead = new Lead(node, term);
-                leads.put(node, lead);
+                claimedLeaderships.put(node, lead);
                 follow(node, lead);
             }
             case LeaderFollowed(var node, var leader, var term) ->
                     follow(node, new Lead(leader, term));
-            case LeaderSteppedDown(var node, _, _) -> follow(node, leads.remove(node), null);
+            case LeaderSteppedDown(var node, _, _) ->
+                    follow(node, claimedLeaderships.remove(node), null);
             default -> {}
         }
     }
 
     /// A member forgets its leader when its node stops.
-    private void stop(NodeId node) {
-        leads.remove(node);
+    private void onNodeStopped(NodeId node) {
+        claimedLeaderships.remove(node);
         paused.remove(node);
         follow(node, null);
     }
 
-    private void leave(NodeId node, long term) {
-        var lead = follows.get(node);
+    private void unfollowOlderTerm(NodeId node, long term) {
+        var lead = leaderByFollower.get(node);
         if (lead != null && lead.term < term) {
             follow(node, lead, null);
         }
@@ -126,42 +130,42 @@ public final class Leaders {
 
     /// Switches a member to another leader, or to none, if it still follows `from`.
     private void follow(NodeId node, Lead from, Lead to) {
-        if (from != null && from.equals(follows.get(node))) {
+        if (from != null && from.equals(leaderByFollower.get(node))) {
             follow(node, to);
         }
     }
 
     private void follow(NodeId node, Lead lead) {
-        count(node, -1);
-        follows.put(node, lead);
-        count(node, 1);
+        adjustFollowerCount(node, -1);
+        leaderByFollower.put(node, lead);
+        adjustFollowerCount(node, 1);
     }
 
-    private void count(NodeId node, int change) {
-        var lead = follows.get(node);
+    private void adjustFollowerCount(NodeId node, int change) {
+        var lead = leaderByFollower.get(node);
         if (lead != null) {
-            followers.merge(lead, change, Integer::sum);
+            followerCounts.merge(lead, change, Integer::sum);
         }
     }
 
     /// The running members that consider themselves leader, in order of their first election.
-    public Collection<Lead> leads() {
-        return Collections.unmodifiableCollection(leads.values());
+    public Collection<Lead> claimedLeaderships() {
+        return Collections.unmodifiableCollection(claimedLeaderships.values());
     }
 
     /// The leader that a majority of the members follows, if there is one. A leader whose node is
     /// paused does not lead, nor does one that cannot reach a majority.
     public Optional<Lead> leader() {
-        return leads.values().stream()
-                .filter(lead -> 2 * followers.getOrDefault(lead, 0) > members.size())
-                .filter(lead -> !paused.contains(lead.node) && !out.contains(lead.node))
-                .filter(lead -> !outOfReach.contains(lead.node))
+        return claimedLeaderships.values().stream()
+                .filter(lead -> 2 * followerCounts.getOrDefault(lead, 0) > members.size())
+                .filter(lead -> !paused.contains(lead.node) && !downNodes.contains(lead.node))
+                .filter(lead -> !unreachableNodes.contains(lead.node))
                 .findFirst();
     }
 
     /// Whether a leader has followers other than itself.
     public boolean isFollowed(Lead lead) {
-        return followers.getOrDefault(lead, 0) > 1;
+        return followerCounts.getOrDefault(lead, 0) > 1;
     }
 
     /// Whether a member's node is paused.

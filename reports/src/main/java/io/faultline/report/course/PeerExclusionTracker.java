@@ -22,8 +22,9 @@ import java.util.function.Function;
 /// rule. Two peers that have excluded each other both act as the majority, which is a split brain.
 public final class PeerExclusionTracker {
 
-    private final List<BiConsumer<Trace.Entry, NodeId>> readers = new ArrayList<>();
-    private final Map<NodeId, Set<NodeId>> without = new HashMap<>(); // the order does not matter
+    private final List<BiConsumer<Trace.Entry, NodeId>> listeners = new ArrayList<>();
+    private final Map<NodeId, Set<NodeId>> excludedPeers =
+            new HashMap<>(); // the order does not matter
 
     PeerExclusionTracker(Course course) {
         if (!course.has(PeersExcluded.class)) {
@@ -35,47 +36,53 @@ public final class PeerExclusionTracker {
                 PeersExcluded::peer,
                 it -> {
                     if (it.remedy() == Remedy.MAJORITY_RULE) {
-                        without.computeIfAbsent(it.peer(), _ -> new HashSet<>()).addAll(it.nodes());
+                        excludedPeers
+                                .computeIfAbsent(it.peer(), _ -> new HashSet<>())
+                                .addAll(it.nodes());
                     }
                 });
         on(
                 course,
                 PeersReadmitted.class,
                 PeersReadmitted::peer,
-                it -> it.nodes().forEach(without.getOrDefault(it.peer(), new HashSet<>())::remove));
-        on(course, NodeCrashed.class, NodeCrashed::node, it -> without.remove(it.node()));
-        on(course, NodeStopped.class, NodeStopped::node, it -> without.remove(it.node()));
+                it ->
+                        it.nodes()
+                                .forEach(
+                                        excludedPeers.getOrDefault(it.peer(), new HashSet<>())
+                                                ::remove));
+        on(course, NodeCrashed.class, NodeCrashed::node, it -> excludedPeers.remove(it.node()));
+        on(course, NodeStopped.class, NodeStopped::node, it -> excludedPeers.remove(it.node()));
     }
 
     private <O> void on(Course course, Class<O> kind, Function<O, NodeId> peer, Consumer<O> learn) {
         course.on(kind)
                 .then((entry, what) -> {
                     learn.accept(what);
-                    readers.forEach(it -> it.accept(entry, peer.apply(what)));
+                    listeners.forEach(it -> it.accept(entry, peer.apply(what)));
                 });
     }
 
     /// Registers a listener for every peer whose set of excluded peers may have changed.
     public void onChange(BiConsumer<Trace.Entry, NodeId> reader) {
-        readers.add(reader);
+        listeners.add(reader);
     }
 
     /// Whether a peer has excluded any others.
-    public boolean isApart(NodeId peer) {
-        return !without.getOrDefault(peer, Set.of()).isEmpty();
+    public boolean hasExcludedPeers(NodeId peer) {
+        return !excludedPeers.getOrDefault(peer, Set.of()).isEmpty();
     }
 
     /// Whether two peers have excluded each other.
-    public boolean areRivals(NodeId one, NodeId other) {
-        return without.getOrDefault(one, Set.of()).contains(other)
-                && without.getOrDefault(other, Set.of()).contains(one);
+    public boolean haveExcludedEachOther(NodeId one, NodeId other) {
+        return excludedPeers.getOrDefault(one, Set.of()).contains(other)
+                && excludedPeers.getOrDefault(other, Set.of()).contains(one);
     }
 
     /// Whether any two peers have excluded each other.
-    public boolean hasRivals() {
-        return without.entrySet().stream()
+    public boolean hasMutualExclusion() {
+        return excludedPeers.entrySet().stream()
                 .anyMatch(peer ->
                         peer.getValue().stream()
-                                .anyMatch(other -> areRivals(peer.getKey(), other)));
+                                .anyMatch(other -> haveExcludedEachOther(peer.getKey(), other)));
     }
 }

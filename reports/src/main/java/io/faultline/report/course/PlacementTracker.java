@@ -15,29 +15,30 @@ import java.util.Optional;
 /// the shard's latest outage (see [FaultBlameTracker]).
 public final class PlacementTracker {
 
-    private final Map<PartitionId, PartitionPlaced> places = new HashMap<>();
-    private final Map<NodeId, List<PartitionId>> hosted = new HashMap<>();
+    private final Map<PartitionId, PartitionPlaced> placements = new HashMap<>();
+    private final Map<NodeId, List<PartitionId>> shardsByNode = new HashMap<>();
     private final FaultBlameTracker blame;
 
     PlacementTracker(Course course) {
         course.on(PartitionPlaced.class)
                 .then((_, placed) -> {
-                    places.put(placed.partition(), placed);
-                    hosted.computeIfAbsent(placed.node(), _ -> new ArrayList<>())
+                    placements.put(placed.partition(), placed);
+                    shardsByNode
+                            .computeIfAbsent(placed.node(), _ -> new ArrayList<>())
                             .add(placed.partition());
                 });
-        blame = new FaultBlameTracker(course, node -> hosted.getOrDefault(node, List.of()));
+        blame = new FaultBlameTracker(course, node -> shardsByNode.getOrDefault(node, List.of()));
     }
 
     /// The placement of a shard; empty if the trace covers only a part of the system.
     public Optional<PartitionPlaced> of(PartitionId partition) {
-        return Optional.ofNullable(places.get(partition));
+        return Optional.ofNullable(placements.get(partition));
     }
 
     /// The kind of the fault that kept a shard down when it was declared failed, until its next
     /// outage; otherwise the kind of the fault that last kept it down, if any.
-    public Optional<String> fault(PartitionId partition) {
-        return blame.kind(partition);
+    public Optional<String> responsibleFaultKind(PartitionId partition) {
+        return blame.faultKind(partition);
     }
 
     /// The entry at which a later fault took over from the fault that took a shard down; empty if

@@ -18,26 +18,27 @@ import java.util.function.Predicate;
 /// view and actually up.
 public final class ShardHealthTracker {
 
-    private final Predicate<PartitionId> core;
+    private final Predicate<PartitionId> shardFilter;
     private final BiConsumer<SimTime, Boolean> listener;
     private final Set<PartitionId> unhealthy = new HashSet<>();
     private final Set<PartitionId> down = new HashSet<>();
-    private Optional<SimTime> since = Optional.of(SimTime.ZERO);
+    private Optional<SimTime> healthySince = Optional.of(SimTime.ZERO);
 
-    private ShardHealthTracker(Predicate<PartitionId> core, BiConsumer<SimTime, Boolean> listener) {
-        this.core = core;
+    private ShardHealthTracker(
+            Predicate<PartitionId> shardFilter, BiConsumer<SimTime, Boolean> listener) {
+        this.shardFilter = shardFilter;
         this.listener = listener;
     }
 
     /// The time from which the selected shards stay healthy until the run ends, if any.
-    public static Optional<SimTime> since(Trace trace, Predicate<PartitionId> core) {
+    public static Optional<SimTime> healthySince(Trace trace, Predicate<PartitionId> core) {
         var health = new ShardHealthTracker(core, (_, _) -> {});
         health.read(trace);
-        return health.since;
+        return health.healthySince;
     }
 
     /// Reports whether all selected shards are healthy, after each change to any shard.
-    public static void follow(
+    public static void replay(
             Trace trace, Predicate<PartitionId> core, BiConsumer<SimTime, Boolean> listener) {
         new ShardHealthTracker(core, listener).read(trace);
     }
@@ -46,23 +47,27 @@ public final class ShardHealthTracker {
         var course = new Course(trace);
         course.on(StatusChanged.class)
                 .then((at, it) ->
-                        put(unhealthy, it.partition(), it.to() != PartitionStatus.HEALTHY, at));
-        course.on(PartitionDown.class).then((at, it) -> put(down, it.partition(), true, at));
-        course.on(PartitionUp.class).then((at, it) -> put(down, it.partition(), false, at));
+                        setMembership(
+                                unhealthy, it.partition(), it.to() != PartitionStatus.HEALTHY, at));
+        course.on(PartitionDown.class)
+                .then((at, it) -> setMembership(down, it.partition(), true, at));
+        course.on(PartitionUp.class)
+                .then((at, it) -> setMembership(down, it.partition(), false, at));
         course.read();
     }
 
-    private void put(Set<PartitionId> those, PartitionId partition, boolean isIn, Trace.Entry at) {
-        if (isIn && core.test(partition)) {
+    private void setMembership(
+            Set<PartitionId> those, PartitionId partition, boolean isIn, Trace.Entry at) {
+        if (isIn && shardFilter.test(partition)) {
             those.add(partition);
         } else {
             those.remove(partition);
         }
         boolean isHealthy = unhealthy.isEmpty() && down.isEmpty();
         if (!isHealthy) {
-            since = Optional.empty();
-        } else if (since.isEmpty()) {
-            since = Optional.of(at.time());
+            healthySince = Optional.empty();
+        } else if (healthySince.isEmpty()) {
+            healthySince = Optional.of(at.time());
         }
         listener.accept(at.time(), isHealthy);
     }

@@ -34,27 +34,29 @@ import java.util.function.BiConsumer;
 public final class UnnecessaryFailureTracker {
 
     private final Course course;
-    private final List<BiConsumer<Trace.Entry, Trace.Entry>> readers = new ArrayList<>();
-    private final Map<PartitionId, Trace.Entry> unaided = new HashMap<>();
-    private final Set<PartitionId> lookedAfter = new HashSet<>();
+    private final List<BiConsumer<Trace.Entry, Trace.Entry>> listeners = new ArrayList<>();
+    private final Map<PartitionId, Trace.Entry> unaidedDeclarations = new HashMap<>();
+    private final Set<PartitionId> shardsWithMovedEntities = new HashSet<>();
 
     UnnecessaryFailureTracker(Course course) {
         this.course = course;
         var truth = course.truth();
-        course.on(PartitionUp.class).then(this::up);
+        course.on(PartitionUp.class).then(this::onShardUp);
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
-                    unaided.remove(change.partition());
-                    lookedAfter.remove(change.partition());
+                    unaidedDeclarations.remove(change.partition());
+                    shardsWithMovedEntities.remove(change.partition());
                     if (change.to() == PartitionStatus.FAILED && truth.isDown(change.partition())) {
-                        unaided.put(change.partition(), entry);
+                        unaidedDeclarations.put(change.partition(), entry);
                     }
                 });
-        course.on(EntitiesMoved.class).then((_, moved) -> lookedAfter.add(moved.from()));
+        course.on(EntitiesMoved.class)
+                .then((_, moved) -> shardsWithMovedEntities.add(moved.from()));
         course.on(AttemptFinished.class)
                 .then((_, attempt) -> {
-                    if (attempt.succeeded() || lookedAfter.contains(attempt.partition())) {
-                        unaided.remove(attempt.partition());
+                    if (attempt.succeeded()
+                            || shardsWithMovedEntities.contains(attempt.partition())) {
+                        unaidedDeclarations.remove(attempt.partition());
                     }
                 });
     }
@@ -62,22 +64,22 @@ public final class UnnecessaryFailureTracker {
     /// Registers a listener for unnecessary failures. It receives the entry at which the shard came
     /// back, and the entry at which it had been declared failed.
     public void onUnnecessary(BiConsumer<Trace.Entry, Trace.Entry> reader) {
-        readers.add(reader);
+        listeners.add(reader);
     }
 
-    private void up(Trace.Entry entry, PartitionUp back) {
-        var declared = unaided.remove(back.partition());
-        if (declared != null && isByItself(entry)) {
-            readers.forEach(it -> it.accept(entry, declared));
+    private void onShardUp(Trace.Entry entry, PartitionUp back) {
+        var declared = unaidedDeclarations.remove(back.partition());
+        if (declared != null && isSelfRecovery(entry)) {
+            listeners.forEach(it -> it.accept(entry, declared));
         }
     }
 
     /// Whether the causal chain reaches a fault before a recovery or an operator.
-    private boolean isByItself(Trace.Entry up) {
+    private boolean isSelfRecovery(Trace.Entry up) {
         for (var at = up; at.cause() != Trace.NO_CAUSE; ) {
             at = course.trace().get(at.cause());
             // A recovery by any controller counts.
-            switch (Aside.open(at.what())) {
+            switch (Aside.unwrap(at.what())) {
                 case FaultInjected _, FaultTookEffect _, FaultHealed _ -> {
                     return true;
                 }

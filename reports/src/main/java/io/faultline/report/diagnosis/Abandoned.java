@@ -42,7 +42,7 @@ public record Abandoned() implements Diagnosis, GroundTruthBased {
         public boolean verify(Trace trace) {
             return !down.isEmpty()
                     && down.equals(
-                            left(trace).values().stream()
+                            shardsDownAtEnd(trace).values().stream()
                                     .map(Trace.Entry::index)
                                     .sorted()
                                     .toList());
@@ -61,7 +61,7 @@ public record Abandoned() implements Diagnosis, GroundTruthBased {
         if (history.circumstances().noticed()) {
             return List.of();
         }
-        var left = left(history.trace());
+        var left = shardsDownAtEnd(history.trace());
         if (left.isEmpty()) {
             return List.of();
         }
@@ -80,7 +80,7 @@ public record Abandoned() implements Diagnosis, GroundTruthBased {
     }
 
     /// The shards that are down at the end of a trace, with the entry at which each went down.
-    private static SortedMap<PartitionId, Trace.Entry> left(Trace trace) {
+    private static SortedMap<PartitionId, Trace.Entry> shardsDownAtEnd(Trace trace) {
         var down = new TreeMap<PartitionId, Trace.Entry>();
         var course = new Course(trace);
         course.on(PartitionDown.class)

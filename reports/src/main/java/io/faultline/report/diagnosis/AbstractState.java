@@ -59,20 +59,20 @@ final class AbstractState {
 
     private final Trace trace;
     private final Course course;
-    private final Set<PartitionId> ailing;
-    private final BiConsumer<AbstractState, Trace.Entry> settled;
+    private final Set<PartitionId> unrecoverableShards;
+    private final BiConsumer<AbstractState, Trace.Entry> stateListener;
     private final Map<PartitionId, State> partitions = new TreeMap<>();
-    private long sum;
-    private int open;
-    private int suspected;
+    private long hashSum;
+    private int openShardCount;
+    private int suspectedCount;
     private int stuck;
     private int attempts;
     private int activities;
-    private boolean quorumBelieved = true;
-    private boolean quorumInTruth = true;
+    private boolean hasQuorumInView = true;
+    private boolean hasActualQuorum = true;
     private boolean coordinatorUp = true;
     private boolean paused;
-    private Trace.Entry changed; // last, at an instant that may not be over
+    private Trace.Entry lastChange; // last, at an instant that may not be over
 
     /// The state of one shard.
     private static final class State {
@@ -82,8 +82,8 @@ final class AbstractState {
         EscalationCause escalated;
         RecoveryPhase phase;
         int attempt;
-        boolean underWay;
-        boolean toBeRetried;
+        boolean isInProgress;
+        boolean isRetryPending;
         int stuckSince;
         Counted counted = Counted.NOTHING;
 
@@ -97,13 +97,13 @@ final class AbstractState {
             static final Counted NOTHING = new Counted(0, false, false, false);
         }
 
-        Counted count() {
+        Counted contribution() {
             boolean failed = status == PartitionStatus.FAILED;
             boolean exhausted = escalated == EscalationCause.RETRIES_EXHAUSTED;
             int code = attempt;
             code = 8 * code + (phase == null ? 0 : phase.ordinal() + 1);
-            code = 2 * code + (underWay && phase == null ? 1 : 0);
-            code = 2 * code + (toBeRetried ? 1 : 0);
+            code = 2 * code + (isInProgress && phase == null ? 1 : 0);
+            code = 2 * code + (isRetryPending ? 1 : 0);
             code = 2 * code + (escalated == null ? 0 : 1);
             code = 2 * code + (queued ? 1 : 0);
             code = 2 * code + (down ? 1 : 0);
@@ -112,55 +112,55 @@ final class AbstractState {
                     code,
                     code != 0 && escalated == null,
                     status == PartitionStatus.SUSPECTED,
-                    failed && !underWay && !toBeRetried && !exhausted);
+                    failed && !isInProgress && !isRetryPending && !exhausted);
         }
 
         /// A human-readable description.
-        String words() {
+        String describe() {
             return Stream.of(
                             status == PartitionStatus.FAILED ? "failed" : "",
                             down ? "down" : "",
                             queued ? "deferred" : "",
                             escalated == null ? "" : "escalated to an operator",
-                            underWay && phase == null ? "recovery pending" : "",
+                            isInProgress && phase == null ? "recovery pending" : "",
                             phase == null ? "" : Kind.name(phase),
                             attempt == 0 ? "" : "attempt " + attempt,
-                            toBeRetried ? "retry pending" : "")
+                            isRetryPending ? "retry pending" : "")
                     .filter(word -> !word.isEmpty())
                     .collect(Collectors.joining(", "));
         }
 
-        void changed(StatusChanged change) {
+        void onStatusChanged(StatusChanged change) {
             status = change.to();
             if (status != PartitionStatus.SUSPECTED) {
                 queued = false;
                 escalated = null;
-                toBeRetried = false;
+                isRetryPending = false;
                 attempt = 0;
             }
         }
 
-        void putOff() {
+        void defer() {
             queued = true;
             escalated = null;
         }
 
         void escalated(EscalationCause cause) {
             escalated = cause;
-            toBeRetried = false;
+            isRetryPending = false;
         }
 
-        void reserved() {
+        void onReserved() {
             escalated(null);
-            underWay = true;
+            isInProgress = true;
         }
 
-        void released() {
+        void onReleased() {
             phase = null;
-            underWay = false;
+            isInProgress = false;
         }
 
-        void entered(RecoveryPhase next) {
+        void onPhaseEntered(RecoveryPhase next) {
             boolean isOver = next == RecoveryPhase.COMPLETE || next == RecoveryPhase.FAILED;
             phase = isOver ? null : next;
         }
@@ -168,41 +168,65 @@ final class AbstractState {
 
     private AbstractState(
             Trace trace,
-            Set<PartitionId> ailing,
-            BiConsumer<AbstractState, Trace.Entry> settled,
+            Set<PartitionId> unrecoverableShards,
+            BiConsumer<AbstractState, Trace.Entry> stateListener,
             Trace.Entry first) {
         this.trace = trace;
         this.course = new Course(trace);
-        this.ailing = ailing;
-        this.settled = settled;
-        this.changed = first;
-        of(StatusChanged.class, StatusChanged::partition, State::changed);
-        of(PartitionDown.class, PartitionDown::partition, (state, _) -> state.down = true);
-        of(PartitionUp.class, PartitionUp::partition, (state, _) -> state.down = false);
-        of(QuorumJudged.class, QuorumJudged::partition, (state, _) -> state.escalated(null));
-        of(Queued.class, Queued::partition, (state, _) -> state.putOff());
-        of(Escalated.class, Escalated::partition, (state, it) -> state.escalated(it.cause()));
-        of(LockReserved.class, LockReserved::partition, (state, _) -> state.reserved());
-        of(LockGranted.class, LockGranted::partition, (state, _) -> state.attempt++);
-        of(LockTimedOut.class, LockTimedOut::partition, (state, _) -> state.underWay = false);
-        of(LockWithdrawn.class, LockWithdrawn::partition, (state, _) -> state.underWay = false);
-        of(LockCollided.class, LockCollided::partition, (state, _) -> state.underWay = false);
-        of(LockReleased.class, LockReleased::partition, (state, _) -> state.released());
-        of(PhaseEntered.class, PhaseEntered::partition, (state, it) -> state.entered(it.phase()));
-        of(RetryScheduled.class, RetryScheduled::partition, (state, _) -> state.toBeRetried = true);
-        on(Drained.class, (at, _) -> drained(at));
-        on(LockGranted.class, (_, it) -> attempts += ailing.contains(it.partition()) ? 0 : 1);
-        on(LockGranted.class, (_, it) -> activities += ailing.contains(it.partition()) ? 0 : 1);
-        on(PhaseEntered.class, (_, it) -> activities += ailing.contains(it.partition()) ? 0 : 1);
-        on(QuorumLost.class, (at, _) -> quorumBelieved = isNow(false, at));
-        on(QuorumRestored.class, (at, _) -> quorumBelieved = isNow(true, at));
-        on(QuorumGone.class, (at, _) -> quorumInTruth = isNow(false, at));
-        on(QuorumBack.class, (at, _) -> quorumInTruth = isNow(true, at));
-        on(Paused.class, (at, _) -> paused = isNow(true, at));
-        on(Resumed.class, (at, _) -> paused = isNow(false, at));
-        on(NodeCrashed.class, (at, it) -> node(it.node(), false, at));
-        on(NodeStopped.class, (at, it) -> node(it.node(), false, at));
-        on(NodeRestarted.class, (at, it) -> node(it.node(), true, at));
+        this.unrecoverableShards = unrecoverableShards;
+        this.stateListener = stateListener;
+        this.lastChange = first;
+        onShardEvent(StatusChanged.class, StatusChanged::partition, State::onStatusChanged);
+        onShardEvent(
+                PartitionDown.class, PartitionDown::partition, (state, _) -> state.down = true);
+        onShardEvent(PartitionUp.class, PartitionUp::partition, (state, _) -> state.down = false);
+        onShardEvent(
+                QuorumJudged.class, QuorumJudged::partition, (state, _) -> state.escalated(null));
+        onShardEvent(Queued.class, Queued::partition, (state, _) -> state.defer());
+        onShardEvent(
+                Escalated.class, Escalated::partition, (state, it) -> state.escalated(it.cause()));
+        onShardEvent(LockReserved.class, LockReserved::partition, (state, _) -> state.onReserved());
+        onShardEvent(LockGranted.class, LockGranted::partition, (state, _) -> state.attempt++);
+        onShardEvent(
+                LockTimedOut.class,
+                LockTimedOut::partition,
+                (state, _) -> state.isInProgress = false);
+        onShardEvent(
+                LockWithdrawn.class,
+                LockWithdrawn::partition,
+                (state, _) -> state.isInProgress = false);
+        onShardEvent(
+                LockCollided.class,
+                LockCollided::partition,
+                (state, _) -> state.isInProgress = false);
+        onShardEvent(LockReleased.class, LockReleased::partition, (state, _) -> state.onReleased());
+        onShardEvent(
+                PhaseEntered.class,
+                PhaseEntered::partition,
+                (state, it) -> state.onPhaseEntered(it.phase()));
+        onShardEvent(
+                RetryScheduled.class,
+                RetryScheduled::partition,
+                (state, _) -> state.isRetryPending = true);
+        on(Drained.class, (at, _) -> onQueueDrained(at));
+        on(
+                LockGranted.class,
+                (_, it) -> attempts += unrecoverableShards.contains(it.partition()) ? 0 : 1);
+        on(
+                LockGranted.class,
+                (_, it) -> activities += unrecoverableShards.contains(it.partition()) ? 0 : 1);
+        on(
+                PhaseEntered.class,
+                (_, it) -> activities += unrecoverableShards.contains(it.partition()) ? 0 : 1);
+        on(QuorumLost.class, (at, _) -> hasQuorumInView = recordChange(false, at));
+        on(QuorumRestored.class, (at, _) -> hasQuorumInView = recordChange(true, at));
+        on(QuorumGone.class, (at, _) -> hasActualQuorum = recordChange(false, at));
+        on(QuorumBack.class, (at, _) -> hasActualQuorum = recordChange(true, at));
+        on(Paused.class, (at, _) -> paused = recordChange(true, at));
+        on(Resumed.class, (at, _) -> paused = recordChange(false, at));
+        on(NodeCrashed.class, (at, it) -> onNodeChanged(it.node(), false, at));
+        on(NodeStopped.class, (at, it) -> onNodeChanged(it.node(), false, at));
+        on(NodeRestarted.class, (at, it) -> onNodeChanged(it.node(), true, at));
     }
 
     /// Replays a trace.
@@ -210,124 +234,125 @@ final class AbstractState {
     /// @param ailing the shards that are not expected to recover
     /// @param settled called after the first instant and after every instant at which the state
     ///   changed, with the last entry of that instant
-    static void follow(
+    static void replay(
             Trace trace, Set<PartitionId> ailing, BiConsumer<AbstractState, Trace.Entry> settled) {
         var entries = trace.except(Traffic.class).iterator();
         if (entries.hasNext()) {
             var state = new AbstractState(trace, ailing, settled, entries.next());
             state.course.read();
-            state.settle(new SimTime(Long.MAX_VALUE));
+            state.notifyIfInstantEnded(new SimTime(Long.MAX_VALUE));
         }
     }
 
     private <O> void on(Class<O> kind, BiConsumer<Trace.Entry, O> learn) {
         course.on(kind)
                 .then((at, it) -> {
-                    settle(at.time());
+                    notifyIfInstantEnded(at.time());
                     learn.accept(at, it);
                 });
     }
 
     /// Subscribes to a kind of observation that updates one shard's state and counters.
-    private <O> void of(
+    private <O> void onShardEvent(
             Class<O> kind, Function<O, PartitionId> partition, BiConsumer<State, O> learn) {
         on(
                 kind,
                 (at, it) -> {
                     var state = partitions.computeIfAbsent(partition.apply(it), _ -> new State());
                     learn.accept(state, it);
-                    count(partition.apply(it), state, at);
+                    updateCounters(partition.apply(it), state, at);
                 });
     }
 
-    private void settle(SimTime now) {
-        if (changed != null && now.isAfter(changed.time())) {
-            var last = trace.lastAtTimeOf(changed);
-            changed = null;
-            settled.accept(this, last);
+    private void notifyIfInstantEnded(SimTime now) {
+        if (lastChange != null && now.isAfter(lastChange.time())) {
+            var last = trace.lastAtTimeOf(lastChange);
+            lastChange = null;
+            stateListener.accept(this, last);
         }
     }
 
-    private boolean isNow(boolean so, Trace.Entry entry) {
-        changed = entry;
+    private boolean recordChange(boolean so, Trace.Entry entry) {
+        lastChange = entry;
         return so;
     }
 
-    private void node(NodeId node, boolean isUp, Trace.Entry entry) {
+    private void onNodeChanged(NodeId node, boolean isUp, Trace.Entry entry) {
         if (node.equals(Topology.COORDINATOR)) {
-            coordinatorUp = isNow(isUp, entry);
+            coordinatorUp = recordChange(isUp, entry);
         } else {
             activities += isUp ? 1 : 0;
         }
     }
 
-    private void drained(Trace.Entry entry) {
+    private void onQueueDrained(Trace.Entry entry) {
         partitions.forEach((partition, state) -> {
             if (state.queued) {
                 state.queued = false;
-                count(partition, state, entry);
+                updateCounters(partition, state, entry);
             }
         });
     }
 
-    private void count(PartitionId partition, State state, Trace.Entry entry) {
-        changed = entry;
-        if (!ailing.contains(partition)) {
+    private void updateCounters(PartitionId partition, State state, Trace.Entry entry) {
+        lastChange = entry;
+        if (!unrecoverableShards.contains(partition)) {
             var before = state.counted;
-            state.counted = state.count();
+            state.counted = state.contribution();
             boolean decided = entry.what() instanceof Queued || entry.what() instanceof Escalated;
             if (state.counted.stuck && (decided || !before.stuck)) {
                 state.stuckSince = entry.index();
             }
-            count(before, -1);
-            count(state.counted, 1);
+            updateCounters(before, -1);
+            updateCounters(state.counted, 1);
         }
     }
 
-    private void count(State.Counted counted, int more) {
-        sum += counted.code == 0 ? 0 : more * mixed(counted.code);
-        open += counted.open ? more : 0;
-        suspected += counted.suspected ? more : 0;
+    private void updateCounters(State.Counted counted, int more) {
+        hashSum += counted.code == 0 ? 0 : more * mixBits(counted.code);
+        openShardCount += counted.open ? more : 0;
+        suspectedCount += counted.suspected ? more : 0;
         stuck += counted.stuck ? more : 0;
     }
 
-    private static long mixed(long bits) {
+    private static long mixBits(long bits) {
         long mixed = (bits ^ (bits >>> 33)) * 0xff51afd7ed558ccdL;
         mixed = (mixed ^ (mixed >>> 33)) * 0xc4ceb9fe1a85ec53L;
         return mixed ^ (mixed >>> 33);
     }
 
     /// A hash of the abstract state, independent of the order of shards.
-    long key() {
-        return sum ^ (paused ? PAUSED : 0) ^ (quorumBelieved ? 0 : NO_QUORUM);
+    long stateHash() {
+        return hashSum ^ (paused ? PAUSED : 0) ^ (hasQuorumInView ? 0 : NO_QUORUM);
     }
 
     /// A human-readable description, such as `2 × failed, deferred; paused`.
-    String words() {
+    String describe() {
         var counts = new TreeMap<String, Integer>();
         partitions.values().stream()
                 .filter(state -> state.counted.code != 0)
-                .forEach(state -> counts.merge(state.words(), 1, Integer::sum));
+                .forEach(state -> counts.merge(state.describe(), 1, Integer::sum));
         var words =
                 counts.entrySet().stream()
                         .map(entry -> entry.getValue() + " × " + entry.getKey())
                         .collect(Collectors.joining("; "));
         return (words.isEmpty() ? "all healthy" : words)
-                + (quorumBelieved ? "" : "; controller sees no quorum")
+                + (hasQuorumInView ? "" : "; controller sees no quorum")
                 + (paused ? "; paused" : "");
     }
 
     /// Whether progress is possible: a quorum actually exists and the coordinator is up.
-    boolean isPossible() {
-        return quorumInTruth && coordinatorUp;
+    boolean isProgressPossible() {
+        return hasActualQuorum && coordinatorUp;
     }
 
     /// Whether some failed shards are stuck, and no suspicion, attempt or retry is pending that
     /// could change that.
     boolean isParked() {
         return stuck > 0
-                && suspected == 0
-                && partitions.values().stream().noneMatch(it -> it.underWay || it.toBeRetried);
+                && suspectedCount == 0
+                && partitions.values().stream()
+                        .noneMatch(it -> it.isInProgress || it.isRetryPending);
     }
 
     /// The stuck shards, with the entry since which each is stuck.
@@ -343,17 +368,17 @@ final class AbstractState {
 
     /// Whether no shard is down, failed or being recovered, including shards left to an operator.
     boolean isHealthy() {
-        return sum == 0;
+        return hashSum == 0;
     }
 
     /// The number of shards that are being handled, or should be.
-    int open() {
-        return open;
+    int openShardCount() {
+        return openShardCount;
     }
 
     /// Whether there is a quorum in the coordinator's view.
-    boolean believesInQuorum() {
-        return quorumBelieved;
+    boolean coordinatorSeesQuorum() {
+        return hasQuorumInView;
     }
 
     /// The number of recovery attempts started.

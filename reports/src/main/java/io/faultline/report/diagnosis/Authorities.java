@@ -216,16 +216,16 @@ final class Authorities {
     /// Whether an authority acts as the quorum: a partition has failed in its view, and it recovers
     /// that now, or would.
     static boolean acts(Trace.Entry entry) {
-        return Aside.open(entry.what()) instanceof QuorumJudged judged
+        return Aside.unwrap(entry.what()) instanceof QuorumJudged judged
                 && judged.state() == RECOVER_NOW;
     }
 
     private static boolean isDeposed(Trace.Entry entry) {
-        return Aside.open(entry.what()) instanceof QuorumLost;
+        return Aside.unwrap(entry.what()) instanceof QuorumLost;
     }
 
     private static boolean isRestored(Trace.Entry entry) {
-        return Aside.open(entry.what()) instanceof QuorumRestored;
+        return Aside.unwrap(entry.what()) instanceof QuorumRestored;
     }
 
     /// Whether he who acts and another were parted all that time.

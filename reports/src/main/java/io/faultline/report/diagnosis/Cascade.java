@@ -175,7 +175,7 @@ public record Cascade() implements Diagnosis {
 
     private static boolean isFault(Observation what) {
         return what instanceof FaultInjected
-                || what instanceof ActionTaken action && LastFault.isPlayed(action);
+                || what instanceof ActionTaken action && LastFault.imitatesFault(action);
     }
 
     /// What led to what in a trace.
@@ -211,7 +211,7 @@ public record Cascade() implements Diagnosis {
                     });
             course.on(ActionTaken.class)
                     .then((at, it) -> {
-                        if (LastFault.isPlayed(it)) {
+                        if (LastFault.imitatesFault(it)) {
                             faults.add(at.index());
                         }
                     });

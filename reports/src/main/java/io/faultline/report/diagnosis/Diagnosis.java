@@ -105,7 +105,7 @@ public sealed interface Diagnosis
 
     /// Where it is looked for in a run.
     default DiagnosisScope searched(History history) {
-        return DiagnosisScope.EVERYWHERE;
+        return DiagnosisScope.WHOLE_RUN;
     }
 
     private DiagnosisScope scope(History history) {

@@ -8,17 +8,17 @@ package io.faultline.report.diagnosis;
 record DiagnosisScope(String where, boolean isNowhere) {
 
     /// The whole run was searched.
-    static final DiagnosisScope EVERYWHERE = new DiagnosisScope("", false);
+    static final DiagnosisScope WHOLE_RUN = new DiagnosisScope("", false);
 
     /// A part of the run was searched.
     ///
     /// @param where as in `from 32.000s on`
-    static DiagnosisScope only(String where) {
+    static DiagnosisScope limitedTo(String where) {
         return new DiagnosisScope(where, false);
     }
 
     /// Nothing was searched, for the given reason.
-    static DiagnosisScope nowhere(String why) {
+    static DiagnosisScope unchecked(String why) {
         return new DiagnosisScope(why, true);
     }
 

@@ -22,31 +22,36 @@ import java.util.TreeMap;
 final class DualOwnership {
 
     /// The grace period in which an old owner that is not cut off may learn of a takeover.
-    private static final Duration NOTICE = Duration.ofSeconds(1);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     private final Buckets buckets;
     private final Truth truth;
     private final Map<Integer, List<PartitionId>> oldOwners = new HashMap<>(); // never iterated
-    private final Map<PartitionId, Open> open = new TreeMap<>();
-    private final List<Rivalry> over = new ArrayList<>();
+    private final Map<PartitionId, Open> openPeriods = new TreeMap<>();
+    private final List<Rivalry> closedPeriods = new ArrayList<>();
 
-    /// A period in which `old` accepted writes to buckets that others had taken over.
+    /// A period in which `oldOwner` accepted writes to buckets that others had taken over.
     ///
     /// @param bucket the first of these buckets
-    /// @param heir that bucket's new owner
+    /// @param newOwner that bucket's new owner
     /// @param since the entry from which both owners accept writes
-    record Rivalry(int bucket, PartitionId old, PartitionId heir, Trace.Entry since, SimTime to) {}
+    record Rivalry(
+            int bucket,
+            PartitionId oldOwner,
+            PartitionId newOwner,
+            Trace.Entry since,
+            SimTime to) {}
 
     private static final class Open {
         final int bucket;
-        final PartitionId heir;
+        final PartitionId newOwner;
         final Trace.Entry since;
-        final Set<Integer> contested = new HashSet<>();
+        final Set<Integer> contestedBuckets = new HashSet<>();
         boolean isCutOff;
 
-        Open(int bucket, PartitionId heir, Trace.Entry since) {
+        Open(int bucket, PartitionId newOwner, Trace.Entry since) {
             this.bucket = bucket;
-            this.heir = heir;
+            this.newOwner = newOwner;
             this.since = since;
         }
     }
@@ -54,7 +59,7 @@ final class DualOwnership {
     private DualOwnership(Course course) {
         buckets = course.buckets();
         truth = course.truth();
-        buckets.onChange((entry, bucket) -> changed(entry, bucket, course));
+        buckets.onChange((entry, bucket) -> onBucketChanged(entry, bucket, course));
     }
 
     /// All such periods of a run, in the order in which they ended.
@@ -65,17 +70,17 @@ final class DualOwnership {
         var course = new Course(trace);
         var rivals = new DualOwnership(course);
         course.read();
-        List.copyOf(rivals.open.keySet()).forEach(old -> rivals.close(old, end));
-        return rivals.over;
+        List.copyOf(rivals.openPeriods.keySet()).forEach(old -> rivals.close(old, end));
+        return rivals.closedPeriods;
     }
 
-    private void changed(Trace.Entry entry, int bucket, Course course) {
+    private void onBucketChanged(Trace.Entry entry, int bucket, Course course) {
         var writers = buckets.writers(bucket);
         var olds = writers.subList(0, Math.max(0, writers.size() - 1));
         var before = olds.isEmpty() ? oldOwners.remove(bucket) : oldOwners.put(bucket, olds);
         for (var old : before == null ? List.<PartitionId>of() : before) {
             if (!olds.contains(old)) {
-                var contested = open.get(old).contested;
+                var contested = openPeriods.get(old).contestedBuckets;
                 contested.remove(bucket);
                 if (contested.isEmpty()) {
                     close(old, entry.time());
@@ -83,18 +88,20 @@ final class DualOwnership {
             }
         }
         for (var old : olds) {
-            var period = open.computeIfAbsent(old, _ -> new Open(bucket, writers.getLast(), entry));
-            period.contested.add(bucket);
+            var period =
+                    openPeriods.computeIfAbsent(
+                            old, _ -> new Open(bucket, writers.getLast(), entry));
+            period.contestedBuckets.add(bucket);
             // A node that resumes is up only later in the same instant.
             course.afterwards(() -> period.isCutOff |= truth.isDown(old));
         }
     }
 
     private void close(PartitionId old, SimTime to) {
-        var period = open.remove(old);
+        var period = openPeriods.remove(old);
         var length = to.since(period.since.time());
-        if (length.compareTo(period.isCutOff ? Duration.ZERO : NOTICE) > 0) {
-            over.add(new Rivalry(period.bucket, old, period.heir, period.since, to));
+        if (length.compareTo(period.isCutOff ? Duration.ZERO : GRACE_PERIOD) > 0) {
+            closedPeriods.add(new Rivalry(period.bucket, old, period.newOwner, period.since, to));
         }
     }
 }

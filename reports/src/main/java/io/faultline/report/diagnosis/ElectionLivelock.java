@@ -49,8 +49,8 @@ import java.util.Set;
             + " has lasted three times the longest interval between elections")
 public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
 
-    private static final int LEAST = 10;
-    private static final int PATIENCE = 3;
+    private static final int MIN_ELECTIONS = 10;
+    private static final int STABLE_LEADER_FACTOR = 3;
 
     @Override
     public Optional<String> grave(String subtype) {
@@ -61,7 +61,7 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
     public DiagnosisScope searched(History history) {
         return history.has(ElectionObserved.class)
                 ? history.searchedStretches()
-                : DiagnosisScope.nowhere("no member stood for election");
+                : DiagnosisScope.unchecked("no member stood for election");
     }
 
     /// The evidence: the elections, none of which produced a stable leader.
@@ -79,7 +79,7 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
                         if (entry.index() == elections.getFirst()) {
                             series.begin(entry);
                         }
-                        series.see(entry);
+                        series.onEntry(entry);
                     });
             course.read();
             return series.elections.equals(elections);
@@ -104,13 +104,13 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
         private final Duration bound;
         private final Leaders leaders;
         private final List<Integer> elections = new ArrayList<>();
-        private final Set<NodeId> trials = new HashSet<>(); // asked for members, never iterated
-        private boolean majority = true;
+        private final Set<NodeId> preVoters = new HashSet<>(); // asked for members, never iterated
+        private boolean hasMajority = true;
         private Optional<Lead> leader = Optional.empty();
         private SimTime since = SimTime.ZERO;
-        private SimTime last = SimTime.ZERO;
-        private long widest;
-        private long longest;
+        private SimTime lastElection = SimTime.ZERO;
+        private long longestGapNanos;
+        private long longestLeadershipNanos;
 
         /// @param bound a leader that lasts longer than this counts as progress
         Series(Duration bound, Leaders leaders) {
@@ -121,32 +121,32 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
         /// Starts a new series.
         void begin(Trace.Entry entry) {
             elections.clear();
-            widest = 0;
-            longest = 0;
-            last = entry.time();
+            longestGapNanos = 0;
+            longestLeadershipNanos = 0;
+            lastElection = entry.time();
             since = entry.time();
         }
 
-        void see(Trace.Entry entry) {
+        void onEntry(Trace.Entry entry) {
             switch (entry.what()) {
                 case QuorumGone _ -> {
-                    majority = false;
+                    hasMajority = false;
                     begin(entry);
                 }
                 case QuorumBack _ -> {
-                    majority = true;
+                    hasMajority = true;
                     begin(entry);
                 }
                 case AttemptFinished attempt when attempt.succeeded() -> begin(entry);
-                case LeaderElected _ -> elected(entry);
-                case ElectionFailed _ when leader.isEmpty() -> elected(entry);
-                case VoteAsked(var node, _, var trial) -> asked(node, trial, entry);
+                case LeaderElected _ -> recordElection(entry);
+                case ElectionFailed _ when leader.isEmpty() -> recordElection(entry);
+                case VoteAsked(var node, _, var trial) -> onVoteRequested(node, trial, entry);
                 default -> {}
             }
             var now = leaders.leader();
             if (!now.equals(leader)) {
-                led(entry.time());
-                if (longest > bound.toNanos()) {
+                recordLeadership(entry.time());
+                if (longestLeadershipNanos > bound.toNanos()) {
                     begin(entry);
                 }
                 leader = now;
@@ -155,34 +155,37 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
         }
 
         /// A repeated pre-vote means that the member's previous pre-vote failed.
-        private void asked(NodeId node, boolean trial, Trace.Entry entry) {
+        private void onVoteRequested(NodeId node, boolean trial, Trace.Entry entry) {
             if (!trial) {
-                trials.remove(node);
-            } else if (!trials.add(node) && leader.isEmpty()) {
-                elected(entry);
+                preVoters.remove(node);
+            } else if (!preVoters.add(node) && leader.isEmpty()) {
+                recordElection(entry);
             }
         }
 
-        private void elected(Trace.Entry entry) {
-            if (majority) {
-                widest = Math.max(widest, entry.time().since(last).toNanos());
-                last = entry.time();
+        private void recordElection(Trace.Entry entry) {
+            if (hasMajority) {
+                longestGapNanos =
+                        Math.max(longestGapNanos, entry.time().since(lastElection).toNanos());
+                lastElection = entry.time();
                 elections.add(entry.index());
             }
         }
 
         /// Counts the time for which a majority has followed the leader.
-        private void led(SimTime until) {
+        private void recordLeadership(SimTime until) {
             if (leader.isPresent()) {
-                longest = Math.max(longest, until.since(since).toNanos());
+                longestLeadershipNanos =
+                        Math.max(longestLeadershipNanos, until.since(since).toNanos());
             }
         }
 
         /// Whether the last leader appears to be stable.
-        boolean isOver(SimTime end) {
-            led(end);
-            return longest > bound.toNanos()
-                    || leader.isPresent() && end.since(since).toNanos() > PATIENCE * widest;
+        boolean hasStableLeader(SimTime end) {
+            recordLeadership(end);
+            return longestLeadershipNanos > bound.toNanos()
+                    || leader.isPresent()
+                            && end.since(since).toNanos() > STABLE_LEADER_FACTOR * longestGapNanos;
         }
     }
 
@@ -197,14 +200,14 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
         var series = new Series(circumstances.bound(), course.leaders());
         course.onAll(Observation.class)
                 .then((entry, _) -> {
-                    series.see(entry);
+                    series.onEntry(entry);
                     if (entry.index() == history.lastFault().entry()) {
                         series.begin(entry);
                     }
                 });
         course.read();
         var elections = List.copyOf(series.elections);
-        if (2 * elections.size() < LEAST || series.isOver(circumstances.end())) {
+        if (2 * elections.size() < MIN_ELECTIONS || series.hasStableLeader(circumstances.end())) {
             return List.of();
         }
         var first = trace.get(elections.getFirst());
@@ -214,7 +217,9 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
                 new Finding(
                         name(),
                         "",
-                        isLong && elections.size() >= LEAST ? Certainty.FOUND : Certainty.SUSPECTED,
+                        isLong && elections.size() >= MIN_ELECTIONS
+                                ? Certainty.FOUND
+                                : Certainty.SUSPECTED,
                         first.time(),
                         circumstances.end(),
                         first.index(),
@@ -222,6 +227,6 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
                                 + " in "
                                 + Quantity.time(length.toNanos())
                                 + " produced no stable leader, although a majority was up",
-                        new Elections(elections, Duration.ofNanos(series.longest))));
+                        new Elections(elections, Duration.ofNanos(series.longestLeadershipNanos))));
     }
 }

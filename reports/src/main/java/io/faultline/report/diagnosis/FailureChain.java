@@ -31,15 +31,15 @@ import java.util.stream.Stream;
 public final class FailureChain {
 
     /// So many consecutive attempts must time out before a host counts as unresponsive.
-    private static final int LEAST_TIMEOUTS = 5;
+    private static final int MIN_CONSECUTIVE_TIMEOUTS = 5;
 
     /// A failure this long after the previous one is unrelated to it.
-    private static final long RELATED = Duration.ofSeconds(60).toNanos();
+    private static final long MAX_FAILURE_GAP_NANOS = Duration.ofSeconds(60).toNanos();
 
     /// For this long after a fault of the network, it may still be the cause of a failure.
-    private static final long AFTERMATH = Duration.ofSeconds(2).toNanos();
+    private static final long NETWORK_FAULT_GRACE_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private static final int LISTED = 6;
+    private static final int MAX_LISTED = 6;
 
     private final ProgramHistory run;
 
@@ -145,19 +145,22 @@ public final class FailureChain {
                         .toList();
         return new ProgramDiagnosis(
                 chains(failures).stream().flatMap(it -> finding(it).stream()).toList(),
-                run.hosts().faults().stream().anyMatch(FailureChain::isOfNetwork)
-                        ? DiagnosisScope.only("while no fault of the network was active")
-                        : DiagnosisScope.EVERYWHERE);
+                run.hosts().faults().stream().anyMatch(FailureChain::isNetworkFault)
+                        ? DiagnosisScope.limitedTo("while no fault of the network was active")
+                        : DiagnosisScope.WHOLE_RUN);
     }
 
-    private static boolean isOfNetwork(FaultPeriod fault) {
+    private static boolean isNetworkFault(FaultPeriod fault) {
         return fault.hosts().isEmpty() && fault.to() > fault.from()
                 || fault.kind().equals(Kind.name(io.faultline.model.fault.Flapping.class));
     }
 
     private boolean isDuringNetworkFault(long time) {
         return run.hosts().faults().stream()
-                .anyMatch(it -> isOfNetwork(it) && it.from() <= time && time - AFTERMATH < it.to());
+                .anyMatch(it ->
+                        isNetworkFault(it)
+                                && it.from() <= time
+                                && time - NETWORK_FAULT_GRACE_NANOS < it.to());
     }
 
     private Stream<HostFailure> exits(String host) {
@@ -178,7 +181,7 @@ public final class FailureChain {
     /// the load of another host.
     private Stream<HostFailure> stalls(String host) {
         var replicas =
-                run.setup().groups().stream()
+                run.setup().replicaGroups().stream()
                         .filter(it -> it.contains(host) && !run.isCluster(it))
                         .flatMap(List::stream)
                         .filter(it -> !it.equals(host))
@@ -197,22 +200,25 @@ public final class FailureChain {
         var outgoing = run.attempts(it -> it.series().from().equals(host));
         return sequences.stream()
                 .filter(it ->
-                        it.size() >= LEAST_TIMEOUTS
-                                && it.getLast().ended() - it.getFirst().ended() >= run.slo())
+                        it.size() >= MIN_CONSECUTIVE_TIMEOUTS
+                                && it.getLast().endedAt() - it.getFirst().endedAt() >= run.slo())
                 .filter(it ->
-                        hasLostOne(replicas, it.getLast().sent(), it.getFirst().sent() - RELATED))
+                        hasLostReplica(
+                                replicas,
+                                it.getLast().sentAt(),
+                                it.getFirst().sentAt() - MAX_FAILURE_GAP_NANOS))
                 .filter(it -> isOwnStall(host, it, outgoing))
                 .map(it ->
                         new HostFailure(
                                 host,
                                 Symptom.TIMEOUTS,
-                                run.entryAt(it.getFirst().ended()),
-                                new SimTime(it.getFirst().ended()),
-                                new SimTime(it.getLast().ended())));
+                                run.entryAt(it.getFirst().endedAt()),
+                                new SimTime(it.getFirst().endedAt()),
+                                new SimTime(it.getLast().endedAt())));
     }
 
     /// Replicas that stall without the loss of one have a common cause, such as a peak of load.
-    private boolean hasLostOne(List<String> replicas, long until, long since) {
+    private boolean hasLostReplica(List<String> replicas, long until, long since) {
         return run.hosts().faults().stream()
                         .anyMatch(it ->
                                 it.from() <= until
@@ -226,12 +232,12 @@ public final class FailureChain {
     /// Whether a host ran, and its own attempts were answered quickly.
     private boolean isOwnStall(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
         var first = timeouts.getFirst();
-        return run.hosts().isUp(host, first.ended())
-                && timeouts.stream().noneMatch(it -> isDuringNetworkFault(it.sent()))
+        return run.hosts().isUp(host, first.endedAt())
+                && timeouts.stream().noneMatch(it -> isDuringNetworkFault(it.sentAt()))
                 && outgoing.stream()
                         .filter(it ->
-                                it.sent() <= timeouts.getLast().ended()
-                                        && it.ended() >= first.sent())
+                                it.sentAt() <= timeouts.getLast().endedAt()
+                                        && it.endedAt() >= first.sentAt())
                         .allMatch(it ->
                                 it.outcome() != Outcome.FAILED
                                         && it.latency() < first.latency() / 2);
@@ -239,9 +245,9 @@ public final class FailureChain {
 
     private static List<List<HostFailure>> chains(List<HostFailure> failures) {
         var chains = new ArrayList<List<HostFailure>>();
-        long last = -RELATED;
+        long last = -MAX_FAILURE_GAP_NANOS;
         for (var failure : failures) {
-            if (failure.from.nanos() - last >= RELATED) {
+            if (failure.from.nanos() - last >= MAX_FAILURE_GAP_NANOS) {
                 chains.add(new ArrayList<>());
             }
             chains.getLast().add(failure);
@@ -259,7 +265,7 @@ public final class FailureChain {
                 run.hosts().faults().reversed().stream()
                         .filter(it ->
                                 it.from() <= first.from.nanos()
-                                        && first.from.nanos() - RELATED < it.to())
+                                        && first.from.nanos() - MAX_FAILURE_GAP_NANOS < it.to())
                         .findFirst();
         if (firsts.size() < 2 && trigger.filter(it -> isLastReplica(first, it)).isEmpty()) {
             return Optional.empty();
@@ -288,21 +294,21 @@ public final class FailureChain {
                                                 .orElse(""),
                                         Quantity.count(firsts.size(), "host"),
                                         firsts.stream()
-                                                .limit(LISTED)
+                                                .limit(MAX_LISTED)
                                                 .map(it ->
                                                         it
                                                                 + " at "
-                                                                + ProgramHistory.instant(
+                                                                + ProgramHistory.formatTime(
                                                                         it.from.nanos()))
                                                 .collect(Collectors.joining(", then ")),
-                                        firsts.size() > LISTED ? ", and so on" : ""),
+                                        firsts.size() > MAX_LISTED ? ", and so on" : ""),
                         new Chain(trigger.map(FaultPeriod::entry), firsts)));
     }
 
     /// Whether the only replica that a fault has spared fails under the load of the others.
     private boolean isLastReplica(HostFailure failure, FaultPeriod fault) {
         return failure.symptom != Symptom.EXIT
-                && run.setup().groups().stream()
+                && run.setup().replicaGroups().stream()
                         .filter(it -> it.contains(failure.host))
                         .anyMatch(group ->
                                 group.stream()

@@ -41,10 +41,10 @@ public record Flapping() implements Diagnosis {
     public DiagnosisScope searched(History history) {
         boolean wasDown = history.trace().has(PartitionDown.class);
         return wasDown && history.lastFault().entry() >= 0
-                ? DiagnosisScope.only(
+                ? DiagnosisScope.limitedTo(
                         "live shards throughout, and all shards after the last fault ended at %s"
                                 .formatted(history.lastFault().at()))
-                : DiagnosisScope.EVERYWHERE;
+                : DiagnosisScope.WHOLE_RUN;
     }
 
     /// When a partition stopped being healthy.

@@ -25,14 +25,14 @@ import java.util.stream.StreamSupport;
 /// keeps restarting, or a role such as leader keeps changing hands, without progress.
 public final class FutileRecovery {
 
-    private static final int LEAST_RESTARTS = 3;
-    private static final int LEAST_ELECTIONS = 5;
+    private static final int MIN_RESTARTS = 3;
+    private static final int MIN_ELECTIONS = 5;
 
     /// A start has succeeded if the program is ready and runs for this long, as in Docker.
-    private static final long SUCCESSFUL_START = Duration.ofSeconds(10).toNanos();
+    private static final long SUCCESSFUL_START_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// A shorter loop may only be waiting for a dependency to start.
-    private static final long SHORTEST = Duration.ofSeconds(20).toNanos();
+    private static final long MIN_LOOP_NANOS = Duration.ofSeconds(20).toNanos();
 
     private final ProgramHistory run;
 
@@ -46,7 +46,7 @@ public final class FutileRecovery {
             var all =
                     new HostLifecycles(trace)
                             .lives(host).stream().map(Life::exit).filter(it -> it >= 0).toList();
-            return exits.size() >= LEAST_RESTARTS
+            return exits.size() >= MIN_RESTARTS
                     && exits.size() <= all.size()
                     && all.subList(all.size() - exits.size(), all.size()).equals(exits)
                     && exits.stream().allMatch(it -> trace.get(it).what() instanceof ProgramExited);
@@ -65,12 +65,13 @@ public final class FutileRecovery {
 
         @Override
         public boolean verify(Trace trace) {
-            return takeovers.size() >= LEAST_ELECTIONS
+            return takeovers.size() >= MIN_ELECTIONS
                     && takeovers.stream()
                             .map(trace::get)
                             .allMatch(it ->
                                     it.what() instanceof Printed || it.what() instanceof PortOpened)
-                    && ProgramHistory.timed(ClientHistory.of(trace), trace, Long.MAX_VALUE).stream()
+                    && ProgramHistory.withTimes(ClientHistory.of(trace), trace, Long.MAX_VALUE)
+                            .stream()
                             .noneMatch(it ->
                                     it.writes()
                                             && it.isSuccess()
@@ -92,7 +93,7 @@ public final class FutileRecovery {
     ProgramDiagnosis diagnose() {
         var faultsEnd = run.hosts().faultsEnd();
         if (faultsEnd.isEmpty()) {
-            return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_LASTS);
+            return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
         long from = faultsEnd.getAsLong();
         var restarts =
@@ -107,7 +108,7 @@ public final class FutileRecovery {
                 Stream.concat(restarts, elections)
                         .sorted(Comparator.comparing(Finding::from))
                         .toList(),
-                DiagnosisScope.only(
+                DiagnosisScope.limitedTo(
                         (run.setup().roles().isPresent() ? "restarts and roles" : "restarts")
                                 + (from == 0
                                         ? ""
@@ -124,12 +125,12 @@ public final class FutileRecovery {
                         .takeWhile(it -> run.hasFailed(it) && it.to() >= from && !hasSucceeded(it))
                         .toList()
                         .reversed();
-        if (loop.size() < LEAST_RESTARTS
-                || last.ending() == Ending.RUNNING && hasEscaped(last, loop)) {
+        if (loop.size() < MIN_RESTARTS
+                || last.ending() == Ending.RUNNING && hasEscapedLoop(last, loop)) {
             return Optional.empty();
         }
         long began = Math.max(from, loop.getFirst().from());
-        boolean isCertain = run.end() - began >= SHORTEST;
+        boolean isCertain = run.end() - began >= MIN_LOOP_NANOS;
         return Optional.of(
                 RecoveryLivelock.spinning(
                         isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
@@ -156,7 +157,8 @@ public final class FutileRecovery {
         if (run.hosts().hasListened(host) && loop.stream().noneMatch(Life::hasListened)) {
             return "without listening on a port again";
         }
-        return run.setup().healthChecked().contains(host) && loop.stream().noneMatch(this::isReady)
+        return run.setup().healthCheckedHosts().contains(host)
+                        && loop.stream().noneMatch(this::isReady)
                 ? "without becoming healthy"
                 : "within %s of its start".formatted(Quantity.time(longest(loop)));
     }
@@ -170,17 +172,17 @@ public final class FutileRecovery {
     }
 
     private boolean isReady(Life life) {
-        return run.setup().healthChecked().contains(life.host())
+        return run.setup().healthCheckedHosts().contains(life.host())
                 ? life.healthy() != HostLifecycles.NEVER
                 : life.hasListened() || !run.hosts().hasListened(life.host());
     }
 
     private boolean hasSucceeded(Life life) {
-        return isReady(life) && length(life) >= SUCCESSFUL_START;
+        return isReady(life) && length(life) >= SUCCESSFUL_START_NANOS;
     }
 
     /// Whether the running program has got further than in any start of the loop.
-    private boolean hasEscaped(Life running, List<Life> loop) {
+    private boolean hasEscapedLoop(Life running, List<Life> loop) {
         return hasSucceeded(running)
                 || length(running) > 2 * longest(loop)
                 || isReady(running) && loop.stream().noneMatch(this::isReady);
@@ -195,11 +197,11 @@ public final class FutileRecovery {
                         .reduce(faultsEnd, Math::max);
         long failed = writes.stream().filter(it -> it.from() >= from && !it.isCutOff()).count();
         var takeovers = failed == 0 ? List.<Trace.Entry>of() : takeovers(rule, from);
-        if (takeovers.size() < LEAST_ELECTIONS
+        if (takeovers.size() < MIN_ELECTIONS
                 || run.end() - takeovers.getLast().time().nanos() > (run.end() - from) / 3) {
             return Optional.empty();
         }
-        boolean isCertain = run.end() - from >= Math.max(SHORTEST, run.recoveryBound());
+        boolean isCertain = run.end() - from >= Math.max(MIN_LOOP_NANOS, run.recoveryBound());
         return Optional.of(
                 RecoveryLivelock.spinning(
                         isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
@@ -220,7 +222,7 @@ public final class FutileRecovery {
     }
 
     private List<Trace.Entry> takeovers(RoleRule rule, long from) {
-        var announces = rule.printed().map(RegexLiteral::meant);
+        var announces = rule.printed().map(RegexLiteral::predicateFor);
         return StreamSupport.stream(
                         run.trace()
                                 .only(announces.isPresent() ? Printed.class : PortOpened.class)

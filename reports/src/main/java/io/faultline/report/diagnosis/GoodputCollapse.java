@@ -33,34 +33,34 @@ import java.util.stream.LongStream;
 public final class GoodputCollapse {
 
     private static final long SECOND = 1_000_000_000;
-    private static final long SHORTEST = 10 * SECOND;
+    private static final long MIN_COLLAPSE_NANOS = 10 * SECOND;
     private static final long LOAD_WINDOW = 5 * SECOND;
-    private static final long NOTICEABLE = SECOND / 10;
+    private static final long NOTICEABLE_LATENCY_NANOS = SECOND / 10;
 
     /// Goodput below this fraction of the baseline is low.
-    private static final double LOW = 0.8;
+    private static final double LOW_GOODPUT_FRACTION = 0.8;
 
     private static final double DEVIATIONS = 3;
-    private static final double MOST_EXPECTED = 0.98;
-    private static final double PEAK = 1.2;
-    private static final double SHRINKING = 0.9;
-    private static final int FEW = 10;
-    private static final int LEAST_BASELINE = 5;
+    private static final double MAX_EXPECTED_GOODPUT = 0.98;
+    private static final double PEAK_LOAD_FACTOR = 1.2;
+    private static final double SHRINKING_RATIO = 0.9;
+    private static final int MIN_CALLS = 10;
+    private static final int MIN_BASELINE_CALLS = 5;
     private static final int FIRST_CALLS = 50;
 
     /// A success is in time unless it takes this many times the usual latency, and `expect.slo`.
-    private static final int SLOW = 10;
+    private static final int SLOW_LATENCY_FACTOR = 10;
 
     /// After these, a correct system may reject requests until an operator repairs it.
-    private static final Set<String> DAMAGING =
+    private static final Set<String> DAMAGING_FAULT_KINDS =
             Set.of(
                     Kind.name(DiskCorruption.class),
                     Kind.name(DiskError.class),
                     Kind.name(DiskFull.class));
 
     private final ProgramHistory run;
-    private final long usualLatency;
-    private final long limit;
+    private final long baselineLatency;
+    private final long latencyLimit;
     private final List<TimedRequest> calls;
 
     /// The calls between two invocations, and how many of them succeeded in time.
@@ -69,13 +69,13 @@ public final class GoodputCollapse {
     /// @param last that of the last
     public record Goodput(int first, int last, int calls, int timely) {
 
-        double share() {
+        double timelyFraction() {
             return (double) timely / calls;
         }
 
         /// By how many standard deviations it lies above a share.
-        double above(double expected) {
-            double share = Math.clamp(expected, 1 - MOST_EXPECTED, MOST_EXPECTED);
+        double deviationsAbove(double expected) {
+            double share = Math.clamp(expected, 1 - MAX_EXPECTED_GOODPUT, MAX_EXPECTED_GOODPUT);
             return (timely - share * calls) / Math.sqrt(calls * share * (1 - share));
         }
 
@@ -95,9 +95,9 @@ public final class GoodputCollapse {
         /// The trace may have further calls in the same periods, which were no load.
         @Override
         public boolean verify(Trace trace) {
-            var all = ProgramHistory.timed(ClientHistory.of(trace), trace, Long.MAX_VALUE);
+            var all = ProgramHistory.withTimes(ClientHistory.of(trace), trace, Long.MAX_VALUE);
             return before.last < after.first
-                    && after.share() < LOW * before.share()
+                    && after.timelyFraction() < LOW_GOODPUT_FRACTION * before.timelyFraction()
                     && count(all, before, true) >= before.timely
                     && count(all, after, false) >= after.calls - after.timely;
         }
@@ -134,14 +134,14 @@ public final class GoodputCollapse {
                         .dropWhile(it -> !it.isSuccess())
                         .filter(it -> it.from() < loadEnd(it.client()))
                         .toList();
-        usualLatency =
+        baselineLatency =
                 median(
                         load.stream()
                                 .filter(TimedRequest::isSuccess)
                                 .limit(FIRST_CALLS)
                                 .mapToLong(TimedRequest::latency));
-        limit = Math.max(run.slo(), SLOW * usualLatency);
-        calls = decided(load);
+        latencyLimit = Math.max(run.slo(), SLOW_LATENCY_FACTOR * baselineLatency);
+        calls = conclusiveCalls(load);
     }
 
     private long loadEnd(String client) {
@@ -152,10 +152,11 @@ public final class GoodputCollapse {
 
     /// Drops the calls that were cut off early. At the end of the load, it also drops those around
     /// them, of which only the fast ones have an outcome.
-    private List<TimedRequest> decided(List<TimedRequest> load) {
-        Predicate<TimedRequest> isUndecided = it -> it.isCutOff() && it.latency() <= limit;
+    private List<TimedRequest> conclusiveCalls(List<TimedRequest> load) {
+        Predicate<TimedRequest> isUndecided = it -> it.isCutOff() && it.latency() <= latencyLimit;
         return load.stream()
-                .takeWhile(it -> !isUndecided.test(it) || it.from() < load.getLast().from() - limit)
+                .takeWhile(it ->
+                        !isUndecided.test(it) || it.from() < load.getLast().from() - latencyLimit)
                 .filter(isUndecided.negate())
                 .toList();
     }
@@ -174,60 +175,63 @@ public final class GoodputCollapse {
                 some.getFirst().entry(),
                 some.getLast().entry(),
                 some.size(),
-                (int) some.stream().filter(it -> isTimely(it, limit)).count());
+                (int) some.stream().filter(it -> isTimely(it, latencyLimit)).count());
     }
 
-    private List<TimedRequest> since(long time) {
+    private List<TimedRequest> callsSince(long time) {
         return calls.stream().filter(it -> it.from() >= time).toList();
     }
 
     ProgramDiagnosis diagnose() {
         if (!run.setup().expectsProgress()
-                && !run.setup().named().contains(new Metastable().name())) {
+                && !run.setup().namedDiagnoses().contains(new Metastable().name())) {
             return ProgramDiagnosis.unchecked("expect.progress is off");
         }
         var faultsEnd = run.hosts().faultsEnd();
         if (faultsEnd.isEmpty()) {
-            return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_LASTS);
+            return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_ONGOING_SCOPE);
         }
         long onset = onset();
         var before = calls.stream().filter(it -> it.to() < onset).toList();
         var baseline =
-                Optional.of(before).filter(it -> it.size() >= LEAST_BASELINE).map(this::goodput);
+                Optional.of(before)
+                        .filter(it -> it.size() >= MIN_BASELINE_CALLS)
+                        .map(this::goodput);
         double expected =
-                baseline.map(it -> (it.timely + 1.0) / (it.calls + 2)).orElse(MOST_EXPECTED);
+                baseline.map(it -> (it.timely + 1.0) / (it.calls + 2)).orElse(MAX_EXPECTED_GOODPUT);
         long from = faultsEnd.getAsLong();
-        if (!lowTail(since(from), expected).isEmpty() && baseline.isPresent()) {
+        if (!lowTail(callsSince(from), expected).isEmpty() && baseline.isPresent()) {
             from = Math.max(from, Math.max(onset, peakEnd(onset)));
         }
-        var after = since(from);
-        if (after.size() < FEW) {
+        var after = callsSince(from);
+        if (after.size() < MIN_CALLS) {
             return ProgramDiagnosis.unchecked(
                     from > faultsEnd.getAsLong()
                             ? "the load did not return to its level before the calls began to fail"
                             : "%s followed the last fault, and the check needs %s; let the load last longer"
-                                    .formatted(Quantity.count(after.size(), "call"), FEW));
+                                    .formatted(Quantity.count(after.size(), "call"), MIN_CALLS));
         }
         var tail = lowTail(after, expected);
         var scope =
                 from == 0
-                        ? DiagnosisScope.EVERYWHERE
-                        : DiagnosisScope.only(
+                        ? DiagnosisScope.WHOLE_RUN
+                        : DiagnosisScope.limitedTo(
                                 "from the end of the last fault or load peak at "
                                         + new SimTime(from));
         if (tail.isEmpty()) {
             return new ProgramDiagnosis(List.of(), scope);
         }
-        return obstacle(tail, baseline)
+        return inconclusiveReason(tail, baseline)
                 .map(ProgramDiagnosis::unchecked)
                 .orElseGet(() -> explain(baseline.orElseThrow(), tail, onset, scope));
     }
 
-    private Optional<String> obstacle(List<TimedRequest> tail, Optional<Goodput> baseline) {
+    private Optional<String> inconclusiveReason(
+            List<TimedRequest> tail, Optional<Goodput> baseline) {
         if (baseline.isEmpty()) {
             return Optional.of(
                     "goodput is low at the end, but fewer than %s calls precede the trigger to give a baseline"
-                            .formatted(LEAST_BASELINE));
+                            .formatted(MIN_BASELINE_CALLS));
         }
         return run.hosts().hosts().stream()
                 .filter(run.hosts()::hasListened)
@@ -247,9 +251,9 @@ public final class GoodputCollapse {
                         .mapToLong(FaultPeriod::from)
                         .min()
                         .orElse(Long.MAX_VALUE);
-        for (int i = 0; i + FEW <= calls.size() && calls.get(i).from() < fault; i++) {
-            if (!isTimely(calls.get(i), limit)
-                    && goodput(calls.subList(i, i + FEW)).timely <= FEW / 2) {
+        for (int i = 0; i + MIN_CALLS <= calls.size() && calls.get(i).from() < fault; i++) {
+            if (!isTimely(calls.get(i), latencyLimit)
+                    && goodput(calls.subList(i, i + MIN_CALLS)).timely <= MIN_CALLS / 2) {
                 return Math.min(fault, calls.get(i).to());
             }
         }
@@ -268,7 +272,7 @@ public final class GoodputCollapse {
         int windows = Math.clamp((onset - start) / LOAD_WINDOW, 1, counts.length);
         long usual = Arrays.stream(counts, 0, windows).sorted().toArray()[(windows - 1) / 2];
         for (int i = counts.length - 1; i >= 0; i--) {
-            if (counts[i] > PEAK * usual + DEVIATIONS * Math.sqrt(usual)) {
+            if (counts[i] > PEAK_LOAD_FACTOR * usual + DEVIATIONS * Math.sqrt(usual)) {
                 return start + (i + 1) * LOAD_WINDOW;
             }
         }
@@ -281,29 +285,31 @@ public final class GoodputCollapse {
         double deficit = 0;
         double largest = 0;
         for (int i = after.size() - 1; i >= 0; i--) {
-            deficit += LOW * expected - (isTimely(after.get(i), limit) ? 1 : 0);
+            deficit +=
+                    LOW_GOODPUT_FRACTION * expected
+                            - (isTimely(after.get(i), latencyLimit) ? 1 : 0);
             if (deficit > largest) {
                 largest = deficit;
                 first = i;
             }
         }
         var tail = after.subList(first, after.size());
-        return tail.size() < LEAST_BASELINE
-                        || goodput(tail).above(expected) > -DEVIATIONS
+        return tail.size() < MIN_BASELINE_CALLS
+                        || goodput(tail).deviationsAbove(expected) > -DEVIATIONS
                         || hasRecovered(tail, expected)
                 ? List.of()
                 : tail;
     }
 
     private boolean hasRecovered(List<TimedRequest> tail, double expected) {
-        double share = goodput(tail).share();
+        double share = goodput(tail).timelyFraction();
         int timely = 0;
         for (int count = 1; count < tail.size(); count++) {
-            timely += isTimely(tail.get(tail.size() - count), limit) ? 1 : 0;
+            timely += isTimely(tail.get(tail.size() - count), latencyLimit) ? 1 : 0;
             var last = new Goodput(0, 0, count, timely);
-            if (count >= FEW
-                    && last.share() >= (1 + LOW) / 2 * expected
-                    && last.above(share) >= DEVIATIONS) {
+            if (count >= MIN_CALLS
+                    && last.timelyFraction() >= (1 + LOW_GOODPUT_FRACTION) / 2 * expected
+                    && last.deviationsAbove(share) >= DEVIATIONS) {
                 return true;
             }
         }
@@ -318,21 +324,21 @@ public final class GoodputCollapse {
                 run.attempts(it -> !it.isAmongReplicas()).stream()
                         .filter(it ->
                                 it.outcome() == Outcome.ABANDONED
-                                        && from <= it.sent()
-                                        && it.sent() <= to)
+                                        && from <= it.sentAt()
+                                        && it.sentAt() <= to)
                         .toList();
         var lateness =
                 abandoned.stream()
-                        .filter(it -> it.lateResponse().isPresent())
-                        .map(it -> it.lateResponse().getAsLong() - it.sent())
+                        .filter(it -> it.lateResponseAt().isPresent())
+                        .map(it -> it.lateResponseAt().getAsLong() - it.sentAt())
                         .toList();
-        long needed = lateness.size() >= FEW ? SHORTEST : longestRecovery(onset);
+        long needed = lateness.size() >= MIN_CALLS ? MIN_COLLAPSE_NANOS : longestRecovery(onset);
         if (to - from < needed) {
             return ProgramDiagnosis.unchecked(
                     "goodput was low for the last %s of the load, but a recovery may take %s; let the load last longer"
                             .formatted(Quantity.time(to - from), Quantity.time(needed)));
         }
-        var doubt = doubt(tail, abandoned.size(), lateness);
+        var doubt = reasonForDoubt(tail, abandoned.size(), lateness);
         var after = goodput(tail);
         var finding =
                 new Finding(
@@ -346,7 +352,7 @@ public final class GoodputCollapse {
                                 .formatted(
                                         Quantity.time(to - from),
                                         after,
-                                        Quantity.share(baseline.share()),
+                                        Quantity.share(baseline.timelyFraction()),
                                         lateness.isEmpty()
                                                 ? ""
                                                 : ", and "
@@ -354,7 +360,8 @@ public final class GoodputCollapse {
                                                                 lateness.size(), "response")
                                                         + " came too late",
                                         doubt.map(it -> "; but " + it).orElse("")),
-                        new Collapse(baseline, after, Duration.ofNanos(limit), lateness.size()));
+                        new Collapse(
+                                baseline, after, Duration.ofNanos(latencyLimit), lateness.size()));
         return new ProgramDiagnosis(List.of(finding), scope);
     }
 
@@ -363,33 +370,39 @@ public final class GoodputCollapse {
         long outage = Math.max(0, run.hosts().faultsEnd().orElseThrow() - onset);
         return Math.max(
                 run.recoveryBound(),
-                run.setup().progress().isPresent() ? SHORTEST : outage + SHORTEST);
+                run.setup().recoveryBound().isPresent()
+                        ? MIN_COLLAPSE_NANOS
+                        : outage + MIN_COLLAPSE_NANOS);
     }
 
     /// Why low goodput may have another cause, or may end by itself.
     ///
     /// @param lateness the latencies of the late responses, in the order of their requests
-    private Optional<String> doubt(List<TimedRequest> tail, int abandoned, List<Long> lateness) {
+    private Optional<String> reasonForDoubt(
+            List<TimedRequest> tail, int abandoned, List<Long> lateness) {
         int third = tail.size() / 3;
         var last = goodput(tail.subList(tail.size() - third, tail.size()));
         if (isShrinking(lateness)
-                || last.above(goodput(tail.subList(0, 2 * third)).share()) >= 2 * DEVIATIONS) {
+                || last.deviationsAbove(goodput(tail.subList(0, 2 * third)).timelyFraction())
+                        >= 2 * DEVIATIONS) {
             return Optional.of("the system is catching up, so let the load last longer");
         }
         return Optional.of("nothing shows overload: calls fail fast, or storage was damaged")
-                .filter(_ -> lateness.size() < FEW && !showsOverload(tail, abandoned));
+                .filter(_ -> lateness.size() < MIN_CALLS && !showsOverload(tail, abandoned));
     }
 
     private boolean showsOverload(List<TimedRequest> tail, int abandoned) {
-        var failed = tail.stream().filter(it -> !isTimely(it, limit)).toList();
+        var failed = tail.stream().filter(it -> !isTimely(it, latencyLimit)).toList();
         long slow =
                 failed.stream()
-                        .filter(it -> it.latency() >= Math.max(NOTICEABLE, 2 * usualLatency))
+                        .filter(it ->
+                                it.latency()
+                                        >= Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency))
                         .count();
-        return (abandoned >= FEW || slow * FEW >= failed.size())
+        return (abandoned >= MIN_CALLS || slow * MIN_CALLS >= failed.size())
                 && run.hosts().faults().stream()
                         .map(FaultPeriod::kind)
-                        .noneMatch(DAMAGING::contains);
+                        .noneMatch(DAMAGING_FAULT_KINDS::contains);
     }
 
     private static boolean isShrinking(List<Long> lateness) {
@@ -403,6 +416,7 @@ public final class GoodputCollapse {
                                                 .limit(third)
                                                 .mapToLong(Long::longValue)))
                         .toArray();
-        return lateness.size() >= FEW && medians[2] < SHRINKING * Math.max(medians[0], medians[1]);
+        return lateness.size() >= MIN_CALLS
+                && medians[2] < SHRINKING_RATIO * Math.max(medians[0], medians[1]);
     }
 }

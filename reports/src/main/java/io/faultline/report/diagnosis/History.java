@@ -42,7 +42,7 @@ public final class History {
     ///   before the first diagnosis
     public History(Course course, Circumstances circumstances) {
         this(course.trace(), circumstances);
-        if (Standstill.isPausedForLong(this) || Cascade.concernsOthers(trace)) {
+        if (Standstill.hasLongPause(this) || Cascade.concernsOthers(trace)) {
             service = Service.in(course, circumstances.slo(), circumstances.end());
         }
         throughput = Throughput.in(course, circumstances.offered(), circumstances.end());
@@ -123,11 +123,12 @@ public final class History {
     DiagnosisScope searchedAfterFaults() {
         var from = lastFault().at();
         if (!from.isBefore(circumstances.end())) {
-            return DiagnosisScope.nowhere("the last fault lasted until the end of the run");
+            return DiagnosisScope.unchecked("the last fault lasted until the end of the run");
         }
         return lastFault().entry() < 0 && circumstances.core().isWhole()
-                ? DiagnosisScope.EVERYWHERE
-                : DiagnosisScope.only("from the end of the last fault at " + from + expected());
+                ? DiagnosisScope.WHOLE_RUN
+                : DiagnosisScope.limitedTo(
+                        "from the end of the last fault at " + from + expected());
     }
 
     /// All [#stretches].
@@ -137,7 +138,7 @@ public final class History {
             return searchedAfterFaults();
         }
         if (stretches().isEmpty()) {
-            return DiagnosisScope.nowhere(
+            return DiagnosisScope.unchecked(
                     "no majority was up, or the coordinator was down, after the last fault ended at %s"
                             .formatted(from));
         }
@@ -148,7 +149,7 @@ public final class History {
         int more = stretches().size() - MOST_STRETCHES;
         return isAll
                 ? searchedAfterFaults()
-                : DiagnosisScope.only(
+                : DiagnosisScope.limitedTo(
                         "from "
                                 + stretches().stream()
                                         .map(stretch -> stretch.from() + " to " + stretch.end())

@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 public final class HostLifecycles {
 
     /// These faults are instantaneous, even if the scenario gives them no end.
-    public static final Set<String> MOMENTARY =
+    public static final Set<String> INSTANTANEOUS_FAULTS =
             Set.of(Kind.name(Restart.class), Kind.name(ConnectionReset.class));
 
     static final long NEVER = Long.MAX_VALUE;
@@ -56,9 +56,9 @@ public final class HostLifecycles {
     private final Map<String, NavigableMap<Long, Boolean>> pauses =
             new HashMap<>(); // never iterated
     private final Map<InjectionId, FaultPeriod> faults = new LinkedHashMap<>();
-    private final NavigableSet<Long> changes = new TreeSet<>();
-    private final Set<String> halted = new HashSet<>();
-    private long lastReturn;
+    private final NavigableSet<Long> changeTimes = new TreeSet<>();
+    private final Set<String> haltedHosts = new HashSet<>();
+    private long lastHostReturnTime;
 
     /// Why a program ended.
     enum Ending {
@@ -122,7 +122,7 @@ public final class HostLifecycles {
                         NodeResumed.class,
                         FaultInjected.class,
                         FaultHealed.class)) {
-            changes.add(entry.time().nanos());
+            changeTimes.add(entry.time().nanos());
             switch (entry.what()) {
                 case ProgramExited _ when requested.contains(entry.index()) ->
                         end(entry.actor(), entry, Ending.FAULT);
@@ -130,7 +130,7 @@ public final class HostLifecycles {
                         end(entry.actor(), entry, Ending.UNHEALTHY);
                 case ProgramObserved _ -> readProgram(entry);
                 case FaultInjected it ->
-                        inject(it, entry, hit.getOrDefault(entry.index(), List.of()));
+                        recordInjection(it, entry, hit.getOrDefault(entry.index(), List.of()));
                 case FaultHealed it ->
                         faults.computeIfPresent(
                                 InjectionId.of(it),
@@ -145,7 +145,7 @@ public final class HostLifecycles {
                                 .collect(Collectors.toSet()));
     }
 
-    private void inject(FaultInjected fault, Trace.Entry entry, List<String> hosts) {
+    private void recordInjection(FaultInjected fault, Trace.Entry entry, List<String> hosts) {
         long now = entry.time().nanos();
         faults.put(
                 InjectionId.of(fault),
@@ -153,7 +153,7 @@ public final class HostLifecycles {
                         entry.index(),
                         fault.kind(),
                         now,
-                        MOMENTARY.contains(fault.kind()) ? now : NEVER,
+                        INSTANTANEOUS_FAULTS.contains(fault.kind()) ? now : NEVER,
                         hosts));
     }
 
@@ -194,10 +194,10 @@ public final class HostLifecycles {
     private void setHalted(String host, Trace.Entry entry, boolean isHalted) {
         pauses.computeIfAbsent(host, _ -> new TreeMap<>()).put(entry.time().nanos(), isHalted);
         if (isHalted) {
-            halted.add(host);
+            haltedHosts.add(host);
         } else {
-            halted.remove(host);
-            lastReturn = entry.time().nanos();
+            haltedHosts.remove(host);
+            lastHostReturnTime = entry.time().nanos();
         }
     }
 
@@ -236,8 +236,8 @@ public final class HostLifecycles {
     }
 
     /// The times at which a host or a fault changed its state, in order.
-    public NavigableSet<Long> changes() {
-        return new TreeSet<>(changes);
+    public NavigableSet<Long> changeTimes() {
+        return new TreeSet<>(changeTimes);
     }
 
     public boolean hasStarted(String host, long time) {
@@ -274,7 +274,11 @@ public final class HostLifecycles {
     /// lasted until the end of the run.
     OptionalLong faultsEnd() {
         long last =
-                faults.values().stream().mapToLong(FaultPeriod::to).reduce(lastReturn, Math::max);
-        return last == NEVER || !halted.isEmpty() ? OptionalLong.empty() : OptionalLong.of(last);
+                faults.values().stream()
+                        .mapToLong(FaultPeriod::to)
+                        .reduce(lastHostReturnTime, Math::max);
+        return last == NEVER || !haltedHosts.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(last);
     }
 }

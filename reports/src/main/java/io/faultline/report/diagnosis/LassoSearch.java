@@ -40,17 +40,17 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
             var states = new ArrayList<String>();
             var entries = new ArrayList<Integer>();
             var possible = new boolean[] {true};
-            AbstractState.follow(
+            AbstractState.replay(
                     trace,
                     Set.copyOf(ailing),
                     (course, last) -> {
-                        var words = course.words();
+                        var words = course.describe();
                         if (last.index() >= passes.getFirst()
                                 && last.index() <= end
                                 && (states.isEmpty() || !states.getLast().equals(words))) {
                             states.add(words);
                             entries.add(last.index());
-                            possible[0] &= course.isPossible();
+                            possible[0] &= course.isProgressPossible();
                         }
                     });
             boolean same = states.size() == cycle.size() * passes.size();
@@ -208,7 +208,7 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
             begins.add(moments.get(first + pass * period).entry());
         }
         var states = new ArrayList<String>();
-        AbstractState.follow(
+        AbstractState.replay(
                 trace,
                 circumstances.ailing(),
                 (course, last) -> {
@@ -216,7 +216,7 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
                             states.size() < period
                                     && moments.get(first + states.size()).entry() == last.index();
                     if (isMoment) {
-                        states.add(course.words());
+                        states.add(course.describe());
                     }
                 });
         var begin = moments.get(first);

@@ -31,28 +31,30 @@ import java.util.function.BiConsumer;
 /// @param entry the index of the last entry of fault activity; -1 if there was none
 public record LastFault(SimTime at, int entry) {
 
-    private static final Set<String> PLAYED = Set.of("arrive", "confirm", "report", "suspect");
-    private static final Set<String> OPERATORS =
+    private static final Set<String> FAULT_LIKE_ACTIONS =
+            Set.of("arrive", "confirm", "report", "suspect");
+    private static final Set<String> OPERATOR_ACTIONS =
             Set.of("operator-heal", "operator-retry", "restart-recovery");
 
-    private static final int NOBODY = -1;
+    private static final int NO_ENTRY = -1;
 
     /// The node outages caused by one injection of a fault.
     private static final class Outages {
-        private final Set<NodeId> begun = new HashSet<>(); // asked for members, never iterated
-        private boolean goOn;
-        private int lastEnd = NOBODY;
+        private final Set<NodeId> affectedNodes =
+                new HashSet<>(); // asked for members, never iterated
+        private boolean isRecurring;
+        private int lastEnd = NO_ENTRY;
 
         void begin(NodeId node) {
-            goOn |= !begun.add(node);
+            isRecurring |= !affectedNodes.add(node);
         }
 
         void end(Trace.Entry entry) {
             lastEnd = entry.index();
         }
 
-        int over() {
-            return goOn ? NOBODY : lastEnd;
+        int endEntry() {
+            return isRecurring ? NO_ENTRY : lastEnd;
         }
     }
 
@@ -64,28 +66,30 @@ public record LastFault(SimTime at, int entry) {
         course.on(FaultInjected.class).then((at, _) -> last[0] = at.index());
         course.on(FaultHealed.class).then((at, _) -> last[0] = at.index());
         course.on(ActionTaken.class)
-                .then((at, it) -> last[0] = isPlayed(it) ? at.index() : last[0]);
+                .then((at, it) -> last[0] = imitatesFault(it) ? at.index() : last[0]);
         BiConsumer<Trace.Entry, NodeId> begin =
                 (at, node) -> {
-                    int fault = fault(trace, at);
-                    if (fault != NOBODY) {
+                    int fault = causingFaultEntry(trace, at);
+                    if (fault != NO_ENTRY) {
                         outages.computeIfAbsent(fault, _ -> new Outages()).begin(node);
                     }
                 };
         BiConsumer<Trace.Entry, Object> end =
-                (at, _) -> outages.getOrDefault(fault(trace, at), new Outages()).end(at);
+                (at, _) ->
+                        outages.getOrDefault(causingFaultEntry(trace, at), new Outages()).end(at);
         course.on(NodeCrashed.class).then((at, it) -> begin.accept(at, it.node()));
         course.on(NodePaused.class).then((at, it) -> begin.accept(at, it.node()));
         course.on(NodeRestarted.class).then(end::accept);
         course.on(NodeResumed.class).then(end::accept);
         course.read();
-        int entry = outages.values().stream().mapToInt(Outages::over).reduce(last[0], Math::max);
+        int entry =
+                outages.values().stream().mapToInt(Outages::endEntry).reduce(last[0], Math::max);
         return new LastFault(entry == -1 ? SimTime.ZERO : trace.get(entry).time(), entry);
     }
 
     /// The entry index of the fault that caused an entry, unless a recovery or an operator lies
     /// between them in the causal chain.
-    private static int fault(Trace trace, Trace.Entry entry) {
+    private static int causingFaultEntry(Trace trace, Trace.Entry entry) {
         for (var at = entry; ; at = trace.get(at.cause())) {
             if (at.what() instanceof FaultInjected) {
                 return at.index();
@@ -93,18 +97,18 @@ public record LastFault(SimTime at, int entry) {
             if (at.what() instanceof PhaseEntered
                     || at.what() instanceof ActionTaken
                     || at.cause() == Trace.NO_CAUSE) {
-                return NOBODY;
+                return NO_ENTRY;
             }
         }
     }
 
     /// Whether a scripted action imitates a fault.
-    public static boolean isPlayed(ActionTaken action) {
-        return PLAYED.contains(action.kind());
+    public static boolean imitatesFault(ActionTaken action) {
+        return FAULT_LIKE_ACTIONS.contains(action.kind());
     }
 
     /// Whether a scripted action is an operator's intervention on failed shards.
-    static boolean isOperators(ActionTaken action) {
-        return OPERATORS.contains(action.kind());
+    static boolean isOperatorAction(ActionTaken action) {
+        return OPERATOR_ACTIONS.contains(action.kind());
     }
 }

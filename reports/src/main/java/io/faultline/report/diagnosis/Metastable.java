@@ -60,21 +60,21 @@ public record Metastable() implements Diagnosis {
     public DiagnosisScope searched(History history) {
         var found = history.throughput();
         if (found.isEmpty()) {
-            return DiagnosisScope.nowhere(
+            return DiagnosisScope.unchecked(
                     "too few operations completed before the first fault to give a baseline");
         }
         var sought = history.searchedStretches();
-        var settled = found.get().settled();
+        var settled = found.get().finalLoadSince();
         var end = history.circumstances().end();
         var from = settled.isAfter(history.lastFault().at()) ? settled : history.lastFault().at();
         if (!sought.isNowhere()
-                && found.get().windows() - found.get().firstFrom(from) < LEAST_LOW) {
-            return DiagnosisScope.nowhere(
+                && found.get().windowCount() - found.get().firstWindowFrom(from) < LEAST_LOW) {
+            return DiagnosisScope.unchecked(
                     "the check needs %s, but the run ended %s after the last fault or load change"
                             .formatted(
                                     Quantity.time(
                                             found.get()
-                                                    .usual()
+                                                    .baseline()
                                                     .window()
                                                     .multipliedBy(LEAST_LOW)
                                                     .toNanos()),
@@ -82,7 +82,7 @@ public record Metastable() implements Diagnosis {
         }
         return sought.isNowhere() || !from.equals(settled) || settled.equals(SimTime.ZERO)
                 ? sought
-                : DiagnosisScope.only("from the last load change at " + settled);
+                : DiagnosisScope.limitedTo("from the last load change at " + settled);
     }
 
     /// How many operations were completed, second by second or in longer windows.
@@ -96,7 +96,7 @@ public record Metastable() implements Diagnosis {
         public boolean verify(Trace trace) {
             int windows = Math.max(usual.end(), from + after.size());
             var counts = Throughput.counts(trace, usual.seconds(), windows);
-            double limit = usual.limit();
+            double limit = usual.lowThreshold();
             var end = SimTime.of(usual.window().multipliedBy(usual.end()));
             return usual.counts().equals(counts.subList(usual.from(), usual.end()))
                     && after.equals(counts.subList(from, from + after.size()))
@@ -216,7 +216,7 @@ public record Metastable() implements Diagnosis {
         if (history.has(RequestObserved.class)) {
             return storm(history, throughput).stream().toList();
         }
-        int windows = throughput.windows();
+        int windows = throughput.windowCount();
         var well = well(history, throughput);
         var shortfall =
                 new ThroughputShortfall(throughput, known.offered(), core.size(), known.end());
@@ -246,12 +246,12 @@ public record Metastable() implements Diagnosis {
 
     private Optional<Finding> storm(History history, Throughput throughput) {
         int from = lowToTheEnd(history, throughput);
-        int windows = throughput.windows();
+        int windows = throughput.windowCount();
         long low = IntStream.range(from, windows).filter(throughput::isLow).count();
         if (low < LEAST_LOW) {
             return Optional.empty();
         }
-        var begin = throughput.begin(from);
+        var begin = throughput.windowStart(from);
         var load = Load.of(history.trace(), begin);
         var well = well(history, throughput);
         boolean isWell = IntStream.range(from, windows).allMatch(window -> well[window]);
@@ -268,16 +268,16 @@ public record Metastable() implements Diagnosis {
                         history.circumstances().end(),
                         late(history.trace(), witness(history.trace(), begin), load),
                         sentence(throughput, after, load),
-                        new Storm(throughput.usual(), from, after, load.asked, load.wasted)));
+                        new Storm(throughput.baseline(), from, after, load.asked, load.wasted)));
     }
 
     private static String sentence(Throughput throughput, List<Integer> after, Load load) {
-        int seconds = after.size() * throughput.usual().seconds();
+        int seconds = after.size() * throughput.baseline().seconds();
         return "for %s, clients got %s timely responses per second instead of %s"
                         .formatted(
                                 Quantity.time(Duration.ofSeconds(seconds).toNanos()),
                                 perSecond(throughput, mean(after)),
-                                perSecond(throughput, throughput.usual().mean()))
+                                perSecond(throughput, throughput.baseline().mean()))
                 + "; they sent %s requests per second, and %s responses per second arrived too late"
                         .formatted(aSecond(load.asked, seconds), aSecond(load.wasted, seconds))
                 + (load.rejected == 0
@@ -287,7 +287,7 @@ public record Metastable() implements Diagnosis {
     }
 
     private static String perSecond(Throughput throughput, double perWindow) {
-        int seconds = throughput.usual().seconds();
+        int seconds = throughput.baseline().seconds();
         return seconds == 1 ? Quantity.count(Math.round(perWindow)) : few(perWindow / seconds);
     }
 
@@ -305,12 +305,13 @@ public record Metastable() implements Diagnosis {
     /// The first window since which few requests were answered in time to the end of the run, while
     /// a majority was up, nothing was done to the system any more, and the load did not change.
     private static int lowToTheEnd(History history, Throughput throughput) {
-        int windows = throughput.windows();
+        int windows = throughput.windowCount();
         var stretch =
                 history.stretches().stream().filter(Stretch::last).findFirst().map(Stretch::from);
-        int settled = throughput.firstFrom(throughput.settled());
+        int settled = throughput.firstWindowFrom(throughput.finalLoadSince());
         int first =
-                stretch.map(from -> Math.max(settled, throughput.firstFrom(from))).orElse(windows);
+                stretch.map(from -> Math.max(settled, throughput.firstWindowFrom(from)))
+                        .orElse(windows);
         int from = windows;
         for (int i = windows - 1; i >= first && from - i <= HOLD; i--) {
             from = throughput.isLow(i) ? i : from;
@@ -343,9 +344,9 @@ public record Metastable() implements Diagnosis {
 
     /// In which windows after the last fault and change of load the system was well throughout.
     private static boolean[] well(History history, Throughput throughput) {
-        int windows = throughput.windows();
-        int settled = throughput.firstFrom(throughput.settled());
-        long length = throughput.usual().window().toNanos();
+        int windows = throughput.windowCount();
+        int settled = throughput.firstWindowFrom(throughput.finalLoadSince());
+        long length = throughput.baseline().window().toNanos();
         boolean[] well = new boolean[windows];
         for (var stretch : history.stretches()) {
             long begin = -1;
@@ -371,8 +372,8 @@ public record Metastable() implements Diagnosis {
     /// @param to the first after the last low one
     private Finding finding(History history, Throughput throughput, int from, int to) {
         var low = List.copyOf(throughput.counts().subList(from, to));
-        var begin = throughput.begin(from);
-        var end = throughput.begin(to);
+        var begin = throughput.windowStart(from);
+        var end = throughput.windowStart(to);
         return new Finding(
                 name(),
                 begin,
@@ -385,8 +386,8 @@ public record Metastable() implements Diagnosis {
                                         ? "shards"
                                         : "remaining shards",
                                 perSecond(throughput, mean(low)),
-                                perSecond(throughput, throughput.usual().mean())),
-                new Slump(throughput.usual(), from, low));
+                                perSecond(throughput, throughput.baseline().mean())),
+                new Slump(throughput.baseline(), from, low));
     }
 
     private static double mean(List<Integer> counts) {

@@ -30,7 +30,7 @@ import java.util.TreeMap;
             + " until the end of the run")
 public record NoProgress() implements Diagnosis, GroundTruthBased {
 
-    private static final int RETURNS = 3;
+    private static final int MIN_ROLLBACKS = 3;
 
     /// The evidence: one shard's rollbacks to the same checkpoint.
     ///
@@ -40,7 +40,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
 
         @Override
         public boolean verify(Trace trace) {
-            return loops(trace).stream().map(NoProgress::indices).anyMatch(returns::equals);
+            return rollbackLoops(trace).stream().map(NoProgress::indices).anyMatch(returns::equals);
         }
 
         @Override
@@ -58,7 +58,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
 
         @Override
         public boolean verify(Trace trace) {
-            return indices(waiting(trace)).contains(stranded);
+            return indices(waitingJobEntries(trace)).contains(stranded);
         }
 
         @Override
@@ -80,10 +80,10 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         var trace = history.trace();
         var end = history.circumstances().end();
         var findings = new ArrayList<Finding>();
-        var loops = loops(trace).stream().filter(loop -> continues(loop, end)).toList();
+        var loops = rollbackLoops(trace).stream().filter(loop -> continues(loop, end)).toList();
         int lastFault = loops.isEmpty() ? -1 : lastFault(trace);
         loops.forEach(loop -> findings.add(finding(loop, lastFault, end)));
-        for (var since : waiting(trace)) {
+        for (var since : waitingJobEntries(trace)) {
             var waited = end.since(since.time());
             if (waited.compareTo(history.circumstances().slo()) > 0) {
                 var sentence =
@@ -122,7 +122,8 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
                                         ? "restarted from scratch"
                                         : "restarted from the same checkpoint",
                                 Quantity.count(loop.size())),
-                new Rollbacks(indices(loop), loop.get(loop.size() - RETURNS).index() > lastFault));
+                new Rollbacks(
+                        indices(loop), loop.get(loop.size() - MIN_ROLLBACKS).index() > lastFault));
     }
 
     private static boolean continues(List<Trace.Entry> loop, SimTime end) {
@@ -135,7 +136,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
     }
 
     /// Each shard's final series of rollbacks to one checkpoint, unless it has written one since.
-    private static Collection<List<Trace.Entry>> loops(Trace trace) {
+    private static Collection<List<Trace.Entry>> rollbackLoops(Trace trace) {
         var loops = new TreeMap<PartitionId, List<Trace.Entry>>();
         if (!trace.has(StateRestored.class)) {
             return loops.values();
@@ -155,14 +156,14 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         }
         loops.entrySet()
                 .removeIf(it ->
-                        it.getValue().size() < RETURNS
+                        it.getValue().size() < MIN_ROLLBACKS
                                 || written.getOrDefault(it.getKey(), -1)
                                         > it.getValue().getLast().index());
         return loops.values();
     }
 
     /// The entries since which jobs wait for a shard at the end of a trace.
-    private static Collection<Trace.Entry> waiting(Trace trace) {
+    private static Collection<Trace.Entry> waitingJobEntries(Trace trace) {
         var waiting = new TreeMap<String, Trace.Entry>();
         if (trace.has(JobStranded.class)) {
             for (var entry : trace.only(JobStranded.class, JobStarted.class)) {

@@ -44,7 +44,7 @@ public record OfferedLoad(List<Level> levels) {
     }
 
     /// This load, truncated at the end of a run.
-    OfferedLoad until(SimTime end) {
+    OfferedLoad truncatedAt(SimTime end) {
         return new OfferedLoad(
                 levels.stream()
                         .filter(level ->

@@ -28,7 +28,7 @@ import java.util.List;
             + " only if the scenario names it or changes `slo`")
 public record Outage() implements Diagnosis {
 
-    private static final int MOST_NAMES = 4;
+    private static final int MAX_NAMES = 4;
 
     /// The shards that were unavailable.
     ///
@@ -40,7 +40,8 @@ public record Outage() implements Diagnosis {
 
         @Override
         public boolean verify(Trace trace) {
-            return !outages.isEmpty() && new HashSet<>(in(trace, slo, end)).containsAll(outages);
+            return !outages.isEmpty()
+                    && new HashSet<>(findLongOutages(trace, slo, end)).containsAll(outages);
         }
 
         @Override
@@ -63,7 +64,7 @@ public record Outage() implements Diagnosis {
         }
     }
 
-    private static List<LongOutage> in(Trace trace, Duration slo, SimTime end) {
+    private static List<LongOutage> findLongOutages(Trace trace, Duration slo, SimTime end) {
         var course = new Course(Authority.inCharge(trace));
         var reader = new ImpactReader(course, slo, Duration.ZERO, end);
         course.read();
@@ -92,9 +93,9 @@ public record Outage() implements Diagnosis {
                 all.getFirst().entry(),
                 "%s unavailable for %s%s%s; the SLO is %s"
                         .formatted(
-                                shards.size() > MOST_NAMES
+                                shards.size() > MAX_NAMES
                                         ? Quantity.count(shards.size(), "shard") + " were"
-                                        : NameRanges.of(shards, MOST_NAMES)
+                                        : NameRanges.abbreviate(shards, MAX_NAMES)
                                                 + (shards.size() == 1 ? " was" : " were"),
                                 longest.equals(Collections.min(lengths)) ? "" : "up to ",
                                 Quantity.time(longest.toNanos()),

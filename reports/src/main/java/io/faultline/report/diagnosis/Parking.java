@@ -55,7 +55,7 @@ record Parking(Trace trace, Circumstances circumstances) {
             }
             var parked = new boolean[] {true};
             var last = new ArrayList<Stuck>();
-            AbstractState.follow(
+            AbstractState.replay(
                     trace,
                     Set.copyOf(ailing),
                     (course, entry) -> {
@@ -64,7 +64,7 @@ record Parking(Trace trace, Circumstances circumstances) {
                             parked[0] =
                                     (before || parked[0])
                                             && course.isParked()
-                                            && course.isPossible();
+                                            && course.isProgressPossible();
                             last.clear();
                             last.addAll(left(course));
                         }
@@ -163,7 +163,7 @@ record Parking(Trace trace, Circumstances circumstances) {
     private boolean isOperators(List<Moment> moments, int end) {
         for (int i = moments.get(end - 1).entry() + 1; i <= moments.get(end).entry(); i++) {
             if (trace.get(i).what() instanceof ActionTaken action
-                    && LastFault.isOperators(action)) {
+                    && LastFault.isOperatorAction(action)) {
                 return true;
             }
         }
@@ -172,7 +172,7 @@ record Parking(Trace trace, Circumstances circumstances) {
 
     private Parked certificate(int since, int until) {
         var stuck = new ArrayList<Stuck>();
-        AbstractState.follow(
+        AbstractState.replay(
                 trace,
                 circumstances.ailing(),
                 (course, entry) -> {

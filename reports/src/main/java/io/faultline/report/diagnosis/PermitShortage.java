@@ -50,7 +50,7 @@ public record PermitShortage() implements Diagnosis {
 
         @Override
         public boolean verify(Trace trace) {
-            return !waits.isEmpty() && tooLong(trace, slo, end).containsAll(waits);
+            return !waits.isEmpty() && excessiveWaits(trace, slo, end).containsAll(waits);
         }
 
         @Override
@@ -76,14 +76,14 @@ public record PermitShortage() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var circumstances = history.circumstances();
-        var waits = tooLong(history.trace(), circumstances.slo(), circumstances.end());
+        var waits = excessiveWaits(history.trace(), circumstances.slo(), circumstances.end());
         return Overlaps.of(waits, Wait::from, Wait::to).stream()
                 .map(together -> finding(together, circumstances))
                 .toList();
     }
 
     /// The waits that were too long, in order of time.
-    private static List<Wait> tooLong(Trace trace, Duration slo, SimTime end) {
+    private static List<Wait> excessiveWaits(Trace trace, Duration slo, SimTime end) {
         var waiting = new HashMap<PartitionId, Wait>();
         var admitted = new HashMap<PartitionId, Wait>();
         var tooLong = new ArrayList<Wait>();
@@ -100,7 +100,7 @@ public record PermitShortage() implements Diagnosis {
                                         who.equals(it.partition()) && it.brake() != Brake.CLUSTER));
         course.on(LockGranted.class)
                 .then((at, it) ->
-                        over(waiting, it.partition(), at.time())
+                        endWait(waiting, it.partition(), at.time())
                                 .ifPresent(wait -> admitted.put(it.partition(), wait)));
         course.on(LockReleased.class)
                 .then((at, it) ->
@@ -109,18 +109,19 @@ public record PermitShortage() implements Diagnosis {
                                         wait.waited.compareTo(at.time().since(wait.to())) > 0)
                                 .ifPresent(tooLong::add));
         course.on(LockTimedOut.class)
-                .then((at, it) -> over(waiting, it.partition(), at.time()).ifPresent(tooLong::add));
+                .then((at, it) ->
+                        endWait(waiting, it.partition(), at.time()).ifPresent(tooLong::add));
         course.on(LockWithdrawn.class).then((_, it) -> waiting.remove(it.partition()));
         course.read();
         List.copyOf(waiting.keySet())
-                .forEach(partition -> over(waiting, partition, end).ifPresent(tooLong::add));
+                .forEach(partition -> endWait(waiting, partition, end).ifPresent(tooLong::add));
         return tooLong.stream()
                 .filter(wait -> wait.waited.compareTo(slo) > 0)
                 .sorted(Comparator.comparingInt(Wait::entry))
                 .toList();
     }
 
-    private static Optional<Wait> over(
+    private static Optional<Wait> endWait(
             Map<PartitionId, Wait> waiting, PartitionId partition, SimTime now) {
         return Optional.ofNullable(waiting.remove(partition))
                 .map(wait -> new Wait(partition, wait.entry, wait.from, now.since(wait.from)));

@@ -10,7 +10,7 @@ import java.util.SequencedMap;
 record ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope) {
 
     static ProgramDiagnosis unchecked(String why) {
-        return new ProgramDiagnosis(List.of(), DiagnosisScope.nowhere(why));
+        return new ProgramDiagnosis(List.of(), DiagnosisScope.unchecked(why));
     }
 
     /// The diagnoses that apply to programs, by name.

@@ -29,8 +29,8 @@ public final class ProgramHistory {
     /// connection pools.
     public static final Duration RECOVERY_BOUND = Duration.ofSeconds(30);
 
-    static final DiagnosisScope FAULT_LASTS =
-            DiagnosisScope.nowhere("a fault lasted until the end of the run");
+    static final DiagnosisScope FAULT_ONGOING_SCOPE =
+            DiagnosisScope.unchecked("a fault lasted until the end of the run");
 
     private final Trace trace;
     private final ClientHistory clients;
@@ -65,18 +65,18 @@ public final class ProgramHistory {
         this.setup = setup;
         this.circumstances = circumstances;
         hosts = new HostLifecycles(trace);
-        calls = timed(clients, trace, end());
+        calls = withTimes(clients, trace, end());
         callers = clients.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
     }
 
-    static List<TimedRequest> timed(ClientHistory clients, Trace trace, long end) {
+    static List<TimedRequest> withTimes(ClientHistory clients, Trace trace, long end) {
         return clients.calls().stream()
                 .filter(it -> !it.kind().isOfLocks() && it.kind() != Operation.TAKE)
-                .map(it -> timed(it, trace, end))
+                .map(it -> withTimes(it, trace, end))
                 .toList();
     }
 
-    private static TimedRequest timed(ClientCall call, Trace trace, long end) {
+    private static TimedRequest withTimes(ClientCall call, Trace trace, long end) {
         var last = call.end().map(trace::get);
         return new TimedRequest(
                 call.begin(),
@@ -112,7 +112,7 @@ public final class ProgramHistory {
     }
 
     long recoveryBound() {
-        return setup.progress().orElse(RECOVERY_BOUND).toNanos();
+        return setup.recoveryBound().orElse(RECOVERY_BOUND).toNanos();
     }
 
     /// In order of invocation.
@@ -140,7 +140,7 @@ public final class ProgramHistory {
         return clients.requests().dependencies().stream()
                 .filter(filter)
                 .flatMap(it -> it.series().attempts(end()))
-                .sorted(Comparator.comparingLong(Attempt::sent))
+                .sorted(Comparator.comparingLong(Attempt::sentAt))
                 .toList();
     }
 
@@ -152,17 +152,17 @@ public final class ProgramHistory {
     }
 
     /// The network partitions at a time; empty while the network is whole.
-    public Optional<NetworkPartitionState> cutAt(long time) {
-        return setup.cuts().reversed().stream()
+    public Optional<NetworkPartitionState> networkPartitionAt(long time) {
+        return setup.networkPartitions().reversed().stream()
                 .filter(it -> it.since().nanos() <= time)
                 .findFirst()
-                .filter(it -> !it.isWhole());
+                .filter(it -> !it.isFullyConnected());
     }
 
     /// The times at which a host, a fault or the network changed its state, in order.
-    public NavigableSet<Long> changes() {
-        var changes = hosts.changes();
-        setup.cuts().forEach(it -> changes.add(it.since().nanos()));
+    public NavigableSet<Long> changeTimes() {
+        var changes = hosts.changeTimes();
+        setup.networkPartitions().forEach(it -> changes.add(it.since().nanos()));
         return changes;
     }
 
@@ -181,7 +181,7 @@ public final class ProgramHistory {
         return low;
     }
 
-    static String instant(long nanos) {
+    static String formatTime(long nanos) {
         return Quantity.inMilliseconds(SimTime.format(nanos));
     }
 }

@@ -12,23 +12,23 @@ import java.util.Set;
 
 /// What the diagnoses need to know about a run of programs, besides its trace and its calls.
 ///
-/// @param groups the sets of two or more hosts that run the same code
+/// @param replicaGroups the sets of two or more hosts that run the same code
 /// @param servers the hosts that are backing services, or that declared clients call
-/// @param healthChecked the hosts that have a health check
+/// @param healthCheckedHosts the hosts that have a health check
 /// @param loadEnds when each declared client stops its load
 /// @param hasLoadSchedule whether the rate of a declared client changes
-/// @param progress the scenario's own bound on recovery
+/// @param recoveryBound the scenario's own bound on recovery
 /// @param expectsProgress false if the scenario says that calls may fail permanently
-/// @param named the diagnoses that the scenario forbids or requires
-/// @param cuts the network partitions
+/// @param namedDiagnoses the diagnoses that the scenario forbids or requires
+/// @param networkPartitions the network partitions
 public record ProgramSetup(
-        List<List<String>> groups,
+        List<List<String>> replicaGroups,
         Set<String> servers,
-        Set<String> healthChecked,
+        Set<String> healthCheckedHosts,
         Map<String, SimTime> loadEnds,
         boolean hasLoadSchedule,
-        Optional<Duration> progress,
+        Optional<Duration> recoveryBound,
         boolean expectsProgress,
-        Set<String> named,
-        List<NetworkPartitionState> cuts,
+        Set<String> namedDiagnoses,
+        List<NetworkPartitionState> networkPartitions,
         Optional<Roles> roles) {}

@@ -332,6 +332,6 @@ public record QuorumLoss() implements Diagnosis {
         return trace.causes(back).stream()
                 .anyMatch(cause ->
                         cause.what() instanceof ActionTaken action
-                                && LastFault.isOperators(action));
+                                && LastFault.isOperatorAction(action));
     }
 }

@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 /// three or more replicas that connect to each other, and only while no write succeeds.
 public final class ReplicaQuorum {
 
-    private static final int SMALLEST_CLUSTER = 3;
+    private static final int MIN_CLUSTER_SIZE = 3;
 
     private final ProgramHistory run;
-    private final boolean isNamed;
+    private final boolean isNamedInScenario;
 
     /// A group of replicas when the fewest of them were up and connected.
     ///
@@ -34,7 +34,7 @@ public final class ReplicaQuorum {
     public record Minority(List<String> replicas, int entry, List<String> down, int connected)
             implements Certificate {
 
-        int needed() {
+        int quorumSize() {
             return replicas.size() / 2 + 1;
         }
 
@@ -42,7 +42,7 @@ public final class ReplicaQuorum {
         public boolean verify(Trace trace) {
             var hosts = new HostLifecycles(trace);
             long time = trace.get(entry).time().nanos();
-            return connected < needed()
+            return connected < quorumSize()
                     && replicas.stream().filter(it -> !hosts.isUp(it, time)).toList().equals(down)
                     && (connected == replicas.size() - down.size()
                             || hosts.faults().stream().anyMatch(it -> it.isActive(time)));
@@ -54,7 +54,7 @@ public final class ReplicaQuorum {
                     new Fact(
                             entry,
                             "%s of %s up and connected, %s needed"
-                                    .formatted(connected, replicas.size(), needed())));
+                                    .formatted(connected, replicas.size(), quorumSize())));
         }
 
         @Override
@@ -67,25 +67,27 @@ public final class ReplicaQuorum {
 
     ReplicaQuorum(ProgramHistory run) {
         this.run = run;
-        isNamed = run.setup().named().contains(new QuorumLoss().name());
+        isNamedInScenario = run.setup().namedDiagnoses().contains(new QuorumLoss().name());
     }
 
     ProgramDiagnosis diagnose() {
         var large =
-                run.setup().groups().stream().filter(it -> it.size() >= SMALLEST_CLUSTER).toList();
+                run.setup().replicaGroups().stream()
+                        .filter(it -> it.size() >= MIN_CLUSTER_SIZE)
+                        .toList();
         var clusters = large.stream().filter(run::isCluster).toList();
         var groups =
-                !isNamed || !clusters.isEmpty()
+                !isNamedInScenario || !clusters.isEmpty()
                         ? clusters
-                        : large.isEmpty() ? run.setup().groups() : large;
+                        : large.isEmpty() ? run.setup().replicaGroups() : large;
         if (groups.isEmpty()) {
             return ProgramDiagnosis.unchecked(
-                    isNamed ? "no program has replicas" : "no replicas form a cluster");
+                    isNamedInScenario ? "no program has replicas" : "no replicas form a cluster");
         }
         var formed =
                 groups.stream()
                         .filter(group ->
-                                run.changes().stream()
+                                run.changeTimes().stream()
                                         .anyMatch(it -> hasMajority(state(group, it))))
                         .toList();
         if (formed.isEmpty()) {
@@ -96,7 +98,7 @@ public final class ReplicaQuorum {
                         .flatMap(it -> losses(it).stream())
                         .sorted(Comparator.comparing(Finding::from))
                         .toList(),
-                DiagnosisScope.only(
+                DiagnosisScope.limitedTo(
                         "among "
                                 + formed.stream()
                                         .map(ReplicaQuorum::names)
@@ -104,16 +106,16 @@ public final class ReplicaQuorum {
     }
 
     private static String names(List<String> group) {
-        return NameRanges.of(group, SMALLEST_CLUSTER);
+        return NameRanges.abbreviate(group, MIN_CLUSTER_SIZE);
     }
 
     private static boolean hasMajority(Minority state) {
-        return state.connected >= state.needed();
+        return state.connected >= state.quorumSize();
     }
 
     private Minority state(List<String> group, long time) {
         var up = group.stream().filter(it -> run.hosts().isUp(it, time)).toList();
-        var cut = run.cutAt(time);
+        var cut = run.networkPartitionAt(time);
         long connected =
                 up.stream()
                         .mapToLong(one ->
@@ -138,7 +140,7 @@ public final class ReplicaQuorum {
         var findings = new ArrayList<Finding>();
         var states = new TreeMap<Long, Minority>();
         boolean hasFormed = false;
-        for (long time : run.changes()) {
+        for (long time : run.changeTimes()) {
             var state = state(group, time);
             if (hasMajority(state) || group.stream().anyMatch(it -> isDone(it, time))) {
                 hasFormed |= hasMajority(state);
@@ -159,7 +161,7 @@ public final class ReplicaQuorum {
     private Optional<Finding> finding(NavigableMap<Long, Minority> states, long to) {
         if (states.isEmpty()
                 || states.firstKey() == to
-                || !isNamed && !hasStoppedWrites(states.firstKey(), to)) {
+                || !isNamedInScenario && !hasStoppedWrites(states.firstKey(), to)) {
             return Optional.empty();
         }
         long from = states.firstKey();
@@ -184,7 +186,7 @@ public final class ReplicaQuorum {
                                         names(worst.replicas),
                                         Quantity.time(to - from),
                                         worst.connected,
-                                        worst.needed()),
+                                        worst.quorumSize()),
                         worst));
     }
 

@@ -52,9 +52,10 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
         public boolean verify(Trace trace) {
             var course = new Course(trace);
             var members = new Members(Duration.ZERO);
-            members.follow(course);
+            members.subscribe(course);
             course.readUntil(stopped);
-            if (!(trace.get(stopped).what() instanceof SelfStopped stop) || !members.isWell(stop)) {
+            if (!(trace.get(stopped).what() instanceof SelfStopped stop)
+                    || !members.isUnnecessary(stop)) {
                 return false;
             }
             course.readUntil(stopped + 1);
@@ -83,7 +84,7 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
         private int partitions;
         private int down;
         private SimTime since = SimTime.ZERO;
-        private SimTime back = SimTime.ZERO;
+        private SimTime lastUpAt = SimTime.ZERO;
         private Duration silence = Duration.ZERO;
         private Optional<Stop> stop = Optional.empty();
 
@@ -96,13 +97,13 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
             down--;
             if (down == 0) {
                 silence = now.since(since);
-                back = now;
+                lastUpAt = now;
             }
         }
 
         /// @param bound how recent an outage must be to count as the reason for the stop
         private void stop(Trace.Entry entry, Duration bound) {
-            boolean isRecent = !back.plus(bound).isBefore(entry.time());
+            boolean isRecent = !lastUpAt.plus(bound).isBefore(entry.time());
             stop = Optional.of(new Stop(entry, isRecent ? silence : Duration.ZERO));
         }
     }
@@ -111,8 +112,9 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
     private static final class Members {
         private final Duration bound;
         private final Map<NodeId, Member> members = new LinkedHashMap<>();
-        private final Map<PartitionId, NodeId> homes = new HashMap<>(); // looked up, never iterated
-        private boolean majority = true;
+        private final Map<PartitionId, NodeId> nodeByShard =
+                new HashMap<>(); // looked up, never iterated
+        private boolean hasMajority = true;
         private int down;
 
         Members(Duration bound) {
@@ -124,36 +126,36 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
         }
 
         /// Whether a self-stop is unnecessary.
-        boolean isWell(SelfStopped stop) {
+        boolean isUnnecessary(SelfStopped stop) {
             var member = of(stop.node());
-            return majority
-                    && 2 * down < homes.size()
+            return hasMajority
+                    && 2 * down < nodeByShard.size()
                     && member.partitions > 0
                     && member.down == 0
                     && member.stop.isEmpty();
         }
 
-        void follow(Course course) {
+        void subscribe(Course course) {
             course.on(PartitionPlaced.class)
                     .then((_, it) -> {
-                        homes.put(it.partition(), it.node());
+                        nodeByShard.put(it.partition(), it.node());
                         of(it.node()).partitions++;
                     });
             course.on(PartitionDown.class)
                     .then((at, it) -> {
                         down++;
-                        of(homes.get(it.partition())).down(at.time());
+                        of(nodeByShard.get(it.partition())).down(at.time());
                     });
             course.on(PartitionUp.class)
                     .then((at, it) -> {
                         down--;
-                        of(homes.get(it.partition())).up(at.time());
+                        of(nodeByShard.get(it.partition())).up(at.time());
                     });
-            course.on(QuorumGone.class).then((_, _) -> majority = false);
-            course.on(QuorumBack.class).then((_, _) -> majority = true);
+            course.on(QuorumGone.class).then((_, _) -> hasMajority = false);
+            course.on(QuorumBack.class).then((_, _) -> hasMajority = true);
             course.on(SelfStopped.class)
                     .then((at, it) -> {
-                        if (endsService(it.reaction()) && isWell(it)) {
+                        if (endsService(it.reaction()) && isUnnecessary(it)) {
                             of(it.node()).stop(at, bound);
                         }
                     });
@@ -185,7 +187,7 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
                                 .flatMap(
                                         stop -> finding(stop, at.index(), at.time(), circumstances))
                                 .ifPresent(findings::add));
-        members.follow(course);
+        members.subscribe(course);
         course.read();
         for (var member : members.members.values()) {
             member.stop
@@ -212,7 +214,7 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
                         stop.entry.index(),
                         stopped.node()
                                 + " was healthy but "
-                                + words(stopped.cause())
+                                + describe(stopped.cause())
                                 + ", and was unavailable for "
                                 + Quantity.time(away.toNanos())
                                 + (stop.silence.isZero()
@@ -222,7 +224,7 @@ public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
                         new Away(stop.entry.index(), until)));
     }
 
-    private static String words(SelfStopCause cause) {
+    private static String describe(SelfStopCause cause) {
         return switch (cause) {
             case DECLARED_FAILED -> "stopped itself on learning that it had been declared failed";
             case NO_QUORUM -> "stopped itself because it saw no quorum";

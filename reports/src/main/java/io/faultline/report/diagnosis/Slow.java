@@ -73,7 +73,7 @@ public record Slow() implements Diagnosis {
     }
 
     private static Optional<SimTime> reachedAt(Trace trace, Collection<PartitionId> ailing) {
-        return ShardHealthTracker.since(trace, partition -> !ailing.contains(partition));
+        return ShardHealthTracker.healthySince(trace, partition -> !ailing.contains(partition));
     }
 
     /// Whether the system is only well for the moment: in a livelock, or if a partition that flaps

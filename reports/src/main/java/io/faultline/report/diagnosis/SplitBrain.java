@@ -134,8 +134,8 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
 
         @Override
         public boolean verify(Trace trace) {
-            return StaleLeaders.of(trace, SimTime.ZERO).clashes().stream()
-                    .anyMatch(clash -> clash.one() == act && clash.other() == otherAct);
+            return StaleLeaders.of(trace, SimTime.ZERO).conflicts().stream()
+                    .anyMatch(clash -> clash.one() == act && clash.secondEntry() == otherAct);
         }
 
         @Override
@@ -211,7 +211,7 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
                 CheckKind.NEVER.of(label),
                 Concern.COVERAGE,
                 Answer.INCONCLUSIVE,
-                DiagnosisScope.nowhere("no client was served; add a workload or topology.buckets")
+                DiagnosisScope.unchecked("no client was served; add a workload or topology.buckets")
                         .toString());
     }
 
@@ -222,7 +222,7 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
         var findings = new ArrayList<Finding>();
         if (history.has(ElectionObserved.class)) {
             StaleLeaders.of(trace, circumstances.end())
-                    .clashes()
+                    .conflicts()
                     .forEach(clash -> findings.add(finding(clash, trace)));
         }
         for (var rivalry : Authorities.rivalries(history)) {
@@ -276,7 +276,7 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
     /// Whether clients have shown the same two owners already.
     private static boolean isSame(Owners.Rivalry seen, DualOwnership.Rivalry rivalry, Trace trace) {
         return seen.heir().isPresent()
-                && seen.partition().equals(rivalry.old())
+                && seen.partition().equals(rivalry.oldOwner())
                 && trace.get(seen.moved()).time().isBefore(rivalry.to())
                 && rivalry.since().time().isBefore(seen.to());
     }
@@ -292,15 +292,16 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
                 since.index(),
                 "%s accepted writes for %s after %s had taken over bucket %s"
                         .formatted(
-                                rivalry.old(),
+                                rivalry.oldOwner(),
                                 Quantity.time(rivalry.to().since(since.time()).toNanos()),
-                                rivalry.heir(),
+                                rivalry.newOwner(),
                                 rivalry.bucket()),
-                new TwoWriters(rivalry.bucket(), rivalry.old(), rivalry.heir(), since.index()));
+                new TwoWriters(
+                        rivalry.bucket(), rivalry.oldOwner(), rivalry.newOwner(), since.index()));
     }
 
     private Finding finding(Clash clash, Trace trace) {
-        var other = trace.get(clash.other());
+        var other = trace.get(clash.secondEntry());
         boolean isOneTerm = other.what() instanceof LeaderElected;
         return new Finding(
                 name(),
@@ -318,7 +319,7 @@ public record SplitBrain() implements Diagnosis, GroundTruthBased {
                         : "%s and %s both had followers and recovered shards"
                                 .formatted(clash.first(), clash.second()),
                 isOneTerm
-                        ? new OneTerm(clash.one(), clash.other())
-                        : new TwoLeaders(clash.one(), clash.other()));
+                        ? new OneTerm(clash.one(), clash.secondEntry())
+                        : new TwoLeaders(clash.one(), clash.secondEntry()));
     }
 }

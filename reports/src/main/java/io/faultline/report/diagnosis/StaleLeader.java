@@ -95,9 +95,9 @@ public record StaleLeader() implements Diagnosis, GroundTruthBased {
 
         @Override
         public boolean verify(Trace trace) {
-            return StaleLeaders.of(trace, SimTime.ZERO).pretences().stream()
+            return StaleLeaders.of(trace, SimTime.ZERO).stalePeriods().stream()
                     .anyMatch(pretence ->
-                            pretence.lead().equals(new Lead(node, term))
+                            pretence.leadership().equals(new Lead(node, term))
                                     && pretence.since() == since
                                     && pretence.until() >= until);
         }
@@ -137,8 +137,8 @@ public record StaleLeader() implements Diagnosis, GroundTruthBased {
         var findings = new ArrayList<Finding>();
         if (history.has(ElectionObserved.class)) {
             var pretenders = StaleLeaders.of(trace, circumstances.end());
-            for (var pretence : pretenders.pretences()) {
-                int until = pretenders.peace(pretence);
+            for (var pretence : pretenders.stalePeriods()) {
+                int until = pretenders.firstConflictOrEnd(pretence);
                 var to = until == pretence.until() ? pretence.to() : trace.get(until).time();
                 var since = trace.get(pretence.since()).time();
                 if (to.since(since).compareTo(circumstances.slo()) > 0) {
@@ -193,7 +193,7 @@ public record StaleLeader() implements Diagnosis, GroundTruthBased {
     }
 
     private Finding finding(Pretence pretence, SimTime since, int until, SimTime to) {
-        var lead = pretence.lead();
+        var lead = pretence.leadership();
         return new Finding(
                 name(),
                 LEADER,
@@ -206,7 +206,7 @@ public record StaleLeader() implements Diagnosis, GroundTruthBased {
                                 lead.node(),
                                 lead.term(),
                                 Quantity.time(to.since(since).toNanos()),
-                                pretence.isSucceeded()
+                                pretence.hasSuccessor()
                                         ? "another leader had been elected"
                                         : "its lease had expired"),
                 new OneLead(lead.node(), lead.term(), pretence.since(), until));

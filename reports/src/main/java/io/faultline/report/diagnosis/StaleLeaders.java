@@ -35,42 +35,42 @@ final class StaleLeaders {
 
     private final Leaders leaders;
     private final Map<Long, Trace.Entry> terms = new HashMap<>(); // looked up, never iterated
-    private final Map<String, Long> mandates = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Long> termByController = new HashMap<>(); // looked up, never iterated
     private final Map<Lead, Reign> reigns = new LinkedHashMap<>();
-    private final List<Pretence> pretences = new ArrayList<>();
-    private final List<Clash> clashes = new ArrayList<>();
+    private final List<Pretence> stalePeriods = new ArrayList<>();
+    private final List<Clash> conflicts = new ArrayList<>();
 
     /// A period in which a member was a stale leader.
     ///
     /// @param since the entry at which the period began
     /// @param until the entry at which it ended, or the size of the trace
     /// @param to the time at which it ended
-    /// @param isSucceeded whether a successor was elected; otherwise the lease had expired
-    record Pretence(Lead lead, int since, int until, SimTime to, boolean isSucceeded) {}
+    /// @param hasSuccessor whether a successor was elected; otherwise the lease had expired
+    record Pretence(Lead leadership, int since, int until, SimTime to, boolean hasSuccessor) {}
 
     /// A conflict: two leaders of one term, or two leaders that both have followers and act.
     ///
     /// @param one the entry at which the first leader is elected or acts
-    /// @param other the later entry at which the second does
+    /// @param secondEntry the later entry at which the second does
     /// @param to when the conflict ended
-    record Clash(Lead first, int one, Lead second, int other, SimTime to) {}
+    record Clash(Lead first, int one, Lead second, int secondEntry, SimTime to) {}
 
     /// A leader's activity since its election.
     private static final class Reign {
-        private final int elected;
-        private int act = -1;
-        private int since = -1;
-        private boolean isSucceeded;
-        private final List<Clash> clashes = new ArrayList<>();
+        private final int electionEntry;
+        private int actionEntry = -1;
+        private int staleSinceEntry = -1;
+        private boolean hasSuccessor;
+        private final List<Clash> conflicts = new ArrayList<>();
 
-        Reign(int elected) {
-            this.elected = elected;
+        Reign(int electionEntry) {
+            this.electionEntry = electionEntry;
         }
     }
 
     private StaleLeaders(Course course) {
         leaders = course.leaders();
-        course.onAll(Observation.class).then((entry, _) -> see(entry));
+        course.onAll(Observation.class).then((entry, _) -> onEntry(entry));
     }
 
     /// Analyses a whole run.
@@ -84,40 +84,41 @@ final class StaleLeaders {
     }
 
     /// The periods of stale leadership, in the order in which they ended.
-    List<Pretence> pretences() {
-        return pretences;
+    List<Pretence> stalePeriods() {
+        return stalePeriods;
     }
 
     /// The conflicts between leaders, in the order in which they ended.
-    List<Clash> clashes() {
-        return clashes;
+    List<Clash> conflicts() {
+        return conflicts;
     }
 
     /// The first entry at which a stale leader conflicts with another leader; if there is none, the
     /// entry that ended the stale period.
-    int peace(Pretence pretence) {
-        return clashes.stream()
-                .filter(clash -> List.of(clash.first, clash.second).contains(pretence.lead))
-                .mapToInt(Clash::other)
+    int firstConflictOrEnd(Pretence pretence) {
+        return conflicts.stream()
+                .filter(clash -> List.of(clash.first, clash.second).contains(pretence.leadership))
+                .mapToInt(Clash::secondEntry)
                 .filter(clash -> clash >= pretence.since && clash < pretence.until)
                 .min()
                 .orElse(pretence.until);
     }
 
-    private void see(Trace.Entry entry) {
-        switch (Aside.open(entry.what())) {
-            case LeaderElected(var node, var term) -> elected(new Lead(node, term), entry);
+    private void onEntry(Trace.Entry entry) {
+        switch (Aside.unwrap(entry.what())) {
+            case LeaderElected(var node, var term) -> onElected(new Lead(node, term), entry);
             case LeaderSteppedDown(var node, _, _) -> end(node, entry);
             case NodeCrashed(var node) -> end(node, entry);
             case NodeStopped(var node) -> end(node, entry);
-            case NodePaused(var node) -> of(node).ifPresent(lead -> rest(lead, entry));
-            case NodeResumed(var node) -> of(node).ifPresent(lead -> goOn(lead, entry));
-            case LeaseExpired(var node, var term) -> pretend(new Lead(node, term), entry, false);
-            case LeaseGranted(var node, var term, _) -> renew(new Lead(node, term), entry);
-            case MandateTaken(var controller, var term) -> mandates.put(controller, term);
+            case NodePaused(var node) -> of(node).ifPresent(lead -> endStalePeriod(lead, entry));
+            case NodeResumed(var node) -> of(node).ifPresent(lead -> onResumed(lead, entry));
+            case LeaseExpired(var node, var term) ->
+                    beginStalePeriod(new Lead(node, term), entry, false);
+            case LeaseGranted(var node, var term, _) -> onLeaseRenewed(new Lead(node, term), entry);
+            case MandateTaken(var controller, var term) -> termByController.put(controller, term);
             default -> {
-                if (isAct(entry)) {
-                    acting(entry).ifPresent(lead -> act(lead, entry));
+                if (isControllerAction(entry)) {
+                    actingLeader(entry).ifPresent(lead -> recordAction(lead, entry));
                 }
             }
         }
@@ -127,52 +128,52 @@ final class StaleLeaders {
         return reigns.keySet().stream().filter(lead -> lead.node().equals(node)).findFirst();
     }
 
-    private void elected(Lead lead, Trace.Entry entry) {
+    private void onElected(Lead lead, Trace.Entry entry) {
         end(lead.node(), entry);
         reigns.put(lead, new Reign(entry.index()));
         var before = terms.putIfAbsent(lead.term(), entry);
         if (before != null && !((LeaderElected) before.what()).node().equals(lead.node())) {
             var rival = new Lead(((LeaderElected) before.what()).node(), lead.term());
-            clash(rival, before.index(), lead, entry.index(), entry.time());
+            recordConflict(rival, before.index(), lead, entry.index(), entry.time());
         }
         for (var other : List.copyOf(reigns.keySet())) {
             if (other.term() < lead.term()) {
-                pretend(other, entry, true);
+                beginStalePeriod(other, entry, true);
             }
         }
     }
 
-    private void pretend(Lead lead, Trace.Entry entry, boolean isSucceeded) {
+    private void beginStalePeriod(Lead lead, Trace.Entry entry, boolean isSucceeded) {
         var reign = reigns.get(lead);
         if (reign != null) {
-            reign.isSucceeded |= isSucceeded;
-            if (reign.since < 0 && !leaders.isPaused(lead.node())) {
-                reign.since = entry.index();
+            reign.hasSuccessor |= isSucceeded;
+            if (reign.staleSinceEntry < 0 && !leaders.isPaused(lead.node())) {
+                reign.staleSinceEntry = entry.index();
             }
         }
     }
 
     /// An expired lease may be renewed as long as no successor has been elected.
-    private void renew(Lead lead, Trace.Entry entry) {
+    private void onLeaseRenewed(Lead lead, Trace.Entry entry) {
         var reign = reigns.get(lead);
-        if (reign != null && !reign.isSucceeded) {
-            rest(lead, entry);
+        if (reign != null && !reign.hasSuccessor) {
+            endStalePeriod(lead, entry);
         }
     }
 
     /// Ends a stale period, because the leader's node is paused or its lease was renewed.
-    private void rest(Lead lead, Trace.Entry entry) {
+    private void endStalePeriod(Lead lead, Trace.Entry entry) {
         var reign = reigns.get(lead);
-        if (reign.since >= 0) {
-            pretences.add(pretence(lead, reign, entry.index(), entry.time()));
-            reign.since = -1;
+        if (reign.staleSinceEntry >= 0) {
+            stalePeriods.add(stalePeriod(lead, reign, entry.index(), entry.time()));
+            reign.staleSinceEntry = -1;
         }
     }
 
-    private void goOn(Lead lead, Trace.Entry entry) {
+    private void onResumed(Lead lead, Trace.Entry entry) {
         boolean isOld = reigns.keySet().stream().anyMatch(other -> other.term() > lead.term());
         if (isOld) {
-            pretend(lead, entry, true);
+            beginStalePeriod(lead, entry, true);
         }
     }
 
@@ -182,54 +183,56 @@ final class StaleLeaders {
 
     private void end(Lead lead, int until, SimTime to) {
         var reign = reigns.remove(lead);
-        if (reign.since >= 0) {
-            pretences.add(pretence(lead, reign, until, to));
+        if (reign.staleSinceEntry >= 0) {
+            stalePeriods.add(stalePeriod(lead, reign, until, to));
         }
-        for (var clash : reign.clashes) {
-            clashes.add(new Clash(clash.first, clash.one, clash.second, clash.other, to));
-            reigns.values().forEach(other -> other.clashes.remove(clash));
+        for (var clash : reign.conflicts) {
+            conflicts.add(new Clash(clash.first, clash.one, clash.second, clash.secondEntry, to));
+            reigns.values().forEach(other -> other.conflicts.remove(clash));
         }
     }
 
-    private static Pretence pretence(Lead lead, Reign reign, int until, SimTime to) {
-        return new Pretence(lead, reign.since, until, to, reign.isSucceeded);
+    private static Pretence stalePeriod(Lead lead, Reign reign, int until, SimTime to) {
+        return new Pretence(lead, reign.staleSinceEntry, until, to, reign.hasSuccessor);
     }
 
-    private void act(Lead lead, Trace.Entry entry) {
+    private void recordAction(Lead lead, Trace.Entry entry) {
         var reign = reigns.get(lead);
-        reign.act = entry.index();
+        reign.actionEntry = entry.index();
         for (var other : List.copyOf(reigns.keySet())) {
             var rival = reigns.get(other);
-            boolean isAgainst = rival.act >= reign.elected && reign.act >= rival.elected;
+            boolean isAgainst =
+                    rival.actionEntry >= reign.electionEntry
+                            && reign.actionEntry >= rival.electionEntry;
             boolean isKnown =
-                    reign.clashes.stream()
+                    reign.conflicts.stream()
                             .anyMatch(it -> List.of(it.first, it.second).contains(other));
             if (!other.equals(lead) && isAgainst && !isKnown) {
-                clash(other, rival.act, lead, entry.index(), entry.time());
+                recordConflict(other, rival.actionEntry, lead, entry.index(), entry.time());
             }
         }
     }
 
-    private void clash(Lead first, int one, Lead second, int other, SimTime now) {
+    private void recordConflict(Lead first, int one, Lead second, int other, SimTime now) {
         var clash = new Clash(first, one, second, other, now);
         if (reigns.containsKey(first)) {
-            reigns.get(first).clashes.add(clash);
-            reigns.get(second).clashes.add(clash);
+            reigns.get(first).conflicts.add(clash);
+            reigns.get(second).conflicts.add(clash);
         } else {
-            clashes.add(clash);
+            conflicts.add(clash);
         }
     }
 
     /// Whether the entry is a controller's action on failed shards.
-    private static boolean isAct(Trace.Entry entry) {
+    private static boolean isControllerAction(Trace.Entry entry) {
         return Authorities.acts(entry)
-                || Aside.open(entry.what()) instanceof LockGranted
-                || Aside.open(entry.what()) instanceof PhaseEntered;
+                || Aside.unwrap(entry.what()) instanceof LockGranted
+                || Aside.unwrap(entry.what()) instanceof PhaseEntered;
     }
 
     /// The leader behind an action, if that leader has followers.
-    private Optional<Lead> acting(Trace.Entry entry) {
-        var term = mandates.get(Recovery.controllerOf(entry.actor()));
+    private Optional<Lead> actingLeader(Trace.Entry entry) {
+        var term = termByController.get(Recovery.controllerOf(entry.actor()));
         return reigns.keySet().stream()
                 .filter(lead -> term != null && lead.term() == term)
                 .filter(leaders::isFollowed)

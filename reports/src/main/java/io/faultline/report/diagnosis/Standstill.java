@@ -36,7 +36,7 @@ public record Standstill() implements Diagnosis {
         @Override
         public boolean verify(Trace trace) {
             return !losses.isEmpty()
-                    && new HashSet<>(needless(trace, Service.of(trace, slo, end)))
+                    && new HashSet<>(unnecessaryPauses(trace, Service.of(trace, slo, end)))
                             .containsAll(losses);
         }
 
@@ -62,11 +62,11 @@ public record Standstill() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var circumstances = history.circumstances();
-        if (!isPausedForLong(history)) {
+        if (!hasLongPause(history)) {
             return List.of();
         }
         return Overlaps.of(
-                        needless(history.trace(), history.service()),
+                        unnecessaryPauses(history.trace(), history.service()),
                         loss -> loss.span().from(),
                         loss -> loss.span().to())
                 .stream()
@@ -75,7 +75,7 @@ public record Standstill() implements Diagnosis {
     }
 
     /// A cheap precheck: whether any pause exceeded the SLO or never ended.
-    static boolean isPausedForLong(History history) {
+    static boolean hasLongPause(History history) {
         var trace = history.trace();
         var slo = history.circumstances().slo();
         return trace.all(Resumed.class).anyMatch(pause -> pause.paused().compareTo(slo) > 0)
@@ -83,7 +83,7 @@ public record Standstill() implements Diagnosis {
     }
 
     /// The pauses of shards that no fault targeted, in order of time.
-    private static List<Loss> needless(Trace trace, Service service) {
+    private static List<Loss> unnecessaryPauses(Trace trace, Service service) {
         Set<PartitionId> concerned = new HashSet<>(); // asked for members, never iterated
         trace.all(FaultInjected.class).forEach(fault -> concerned.addAll(fault.targets()));
         return service.losses().stream()

@@ -41,13 +41,13 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
             return new Moment(
                     last.index(),
                     last.time(),
-                    course.key(),
-                    course.open(),
+                    course.stateHash(),
+                    course.openShardCount(),
                     course.isHealthy(),
                     course.attempts(),
                     course.activities(),
                     course.isParked(),
-                    course.believesInQuorum());
+                    course.coordinatorSeesQuorum());
         }
 
         Moment notBefore(LastFault lastFault) {
@@ -70,11 +70,11 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
     static List<Stretch> of(Trace trace, LastFault lastFault, Circumstances circumstances) {
         var stretches = new ArrayList<Stretch>();
         var moments = new ArrayList<Moment>();
-        AbstractState.follow(
+        AbstractState.replay(
                 trace,
                 circumstances.ailing(),
                 (course, last) -> {
-                    if (!course.isPossible()) {
+                    if (!course.isProgressPossible()) {
                         close(stretches, moments, last.time(), false);
                         return;
                     }

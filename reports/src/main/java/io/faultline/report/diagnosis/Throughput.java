@@ -30,18 +30,19 @@ import java.util.function.Supplier;
 /// none before the first fault, a period of higher load is scaled down. A load peak alone can leave
 /// a system worse off than before, so a peak counts as a fault.
 ///
-/// @param usual the baseline
+/// @param baseline the baseline
 /// @param counts the count of every whole window of the run
-/// @param limit the count below which a window is low
-/// @param settled when the load reached its final level
-public record Throughput(Usual usual, List<Integer> counts, double limit, SimTime settled) {
+/// @param lowThreshold the count below which a window is low
+/// @param finalLoadSince when the load reached its final level
+public record Throughput(
+        Usual baseline, List<Integer> counts, double lowThreshold, SimTime finalLoadSince) {
 
     /// Candidate window lengths in seconds; each is a multiple of the first.
-    private static final List<Integer> WINDOWS = List.of(1, 2, 5, 10, 20, 30, 60);
+    private static final List<Integer> WINDOW_SECONDS = List.of(1, 2, 5, 10, 20, 30, 60);
 
-    static final double SHARE = 0.9;
+    static final double LOW_FRACTION = 0.9;
     private static final double DEVIATIONS = 3;
-    private static final int LEAST_USUAL = 3;
+    private static final int MIN_BASELINE_WINDOWS = 3;
 
     /// The baseline: windows before the first fault.
     ///
@@ -61,8 +62,8 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         }
 
         /// The count below which a window is low.
-        public double limit() {
-            return Math.min(SHARE * mean(), mean() - DEVIATIONS * Math.sqrt(variance()));
+        public double lowThreshold() {
+            return Math.min(LOW_FRACTION * mean(), mean() - DEVIATIONS * Math.sqrt(variance()));
         }
 
         /// The variance of a window's count. A lower load is modelled by random thinning.
@@ -111,7 +112,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         var done = new Done(1, (int) (end.nanos() / nanos(1)));
         course.on(OperationCompleted.class).then(done::see);
         course.on(RequestObserved.class).then(done::see);
-        return () -> of(done.counts(), firstFault(trace), offered.until(end));
+        return () -> of(done.counts(), firstFault(trace), offered.truncatedAt(end));
     }
 
     private static Optional<Throughput> of(
@@ -119,15 +120,16 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         if (seconds.stream().allMatch(done -> done == 0)) {
             return Optional.empty();
         }
-        for (int window : WINDOWS) {
-            var counts = inWindows(seconds, window);
-            for (var stretch : comparable(load, first)) {
-                var usual = usual(counts, window, stretch, load);
-                if (usual.counts.size() >= LEAST_USUAL
+        for (int window : WINDOW_SECONDS) {
+            var counts = sumPerWindow(seconds, window);
+            for (var stretch : baselineCandidates(load, first)) {
+                var usual = baseline(counts, window, stretch, load);
+                if (usual.counts.size() >= MIN_BASELINE_WINDOWS
                         && usual.end() <= counts.size()
-                        && usual.limit() > 0) {
+                        && usual.lowThreshold() > 0) {
                     return Optional.of(
-                            new Throughput(usual, counts, usual.limit(), load.last().from()));
+                            new Throughput(
+                                    usual, counts, usual.lowThreshold(), load.last().from()));
                 }
             }
         }
@@ -140,7 +142,8 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
     /// The candidates for the baseline: periods before the first fault with at least the final
     /// load, closest to that load first, then earliest first. In a run without faults, the period
     /// after the last load change is the one under test, and is excluded.
-    private static List<Constant> comparable(OfferedLoad load, Optional<SimTime> firstFault) {
+    private static List<Constant> baselineCandidates(
+            OfferedLoad load, Optional<SimTime> firstFault) {
         var constant = new ArrayList<Constant>();
         var levels = load.levels();
         for (int i = 0; i < levels.size(); i++) {
@@ -160,7 +163,8 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
     }
 
     /// Takes the baseline from a period, skipping its first window.
-    private static Usual usual(List<Integer> counts, int window, Constant when, OfferedLoad load) {
+    private static Usual baseline(
+            List<Integer> counts, int window, Constant when, OfferedLoad load) {
         int from = (int) Math.ceilDiv(when.from.nanos(), nanos(window)) + 1;
         long to = Math.min(counts.size(), when.to.nanos() / nanos(window));
         return new Usual(
@@ -174,7 +178,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         return Duration.ofSeconds(seconds).toNanos();
     }
 
-    private static List<Integer> inWindows(List<Integer> seconds, int window) {
+    private static List<Integer> sumPerWindow(List<Integer> seconds, int window) {
         var counts = new ArrayList<Integer>();
         for (int end = window; end <= seconds.size(); end += window) {
             int count = 0;
@@ -202,7 +206,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         private final long length;
         private final int[] completed;
         private final int[] answered;
-        private boolean isAsked;
+        private boolean hasRequests;
 
         /// @param window the length of a window, in seconds
         Done(int window, int windows) {
@@ -214,7 +218,7 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         /// Accepts only observations of operations and requests.
         void see(Trace.Entry entry, Observation what) {
             boolean isCompleted = what instanceof OperationCompleted;
-            isAsked |= !isCompleted;
+            hasRequests |= !isCompleted;
             if (isCompleted || what instanceof RequestAnswered) {
                 long which = entry.time().nanos() / length;
                 if (which < completed.length) {
@@ -224,14 +228,14 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
         }
 
         List<Integer> counts() {
-            return Arrays.stream(isAsked ? answered : completed).boxed().toList();
+            return Arrays.stream(hasRequests ? answered : completed).boxed().toList();
         }
     }
 
     /// The time of the first injected or scripted fault, if any.
     public static Optional<SimTime> firstFault(Trace trace) {
         for (var entry : trace.only(FaultInjected.class, ActionTaken.class)) {
-            if (!(entry.what() instanceof ActionTaken action) || LastFault.isPlayed(action)) {
+            if (!(entry.what() instanceof ActionTaken action) || LastFault.imitatesFault(action)) {
                 return Optional.of(entry.time());
             }
         }
@@ -240,27 +244,32 @@ public record Throughput(Usual usual, List<Integer> counts, double limit, SimTim
 
     /// The same counts, with the baseline scaled to the given fraction.
     Throughput scaled(double fraction) {
-        var less = new Usual(usual.seconds, usual.from, usual.counts, usual.share * fraction);
-        return new Throughput(less, counts, less.limit(), settled);
+        var less =
+                new Usual(
+                        baseline.seconds,
+                        baseline.from,
+                        baseline.counts,
+                        baseline.share * fraction);
+        return new Throughput(less, counts, less.lowThreshold(), finalLoadSince);
     }
 
     /// How many whole windows the run has.
-    public int windows() {
+    public int windowCount() {
         return counts.size();
     }
 
     /// When a window begins.
-    public SimTime begin(int window) {
-        return SimTime.of(usual.window().multipliedBy(window));
+    public SimTime windowStart(int window) {
+        return SimTime.of(baseline.window().multipliedBy(window));
     }
 
     /// The first window that begins then or later.
-    public int firstFrom(SimTime time) {
-        return Math.toIntExact(Math.ceilDiv(time.nanos(), usual.window().toNanos()));
+    public int firstWindowFrom(SimTime time) {
+        return Math.toIntExact(Math.ceilDiv(time.nanos(), baseline.window().toNanos()));
     }
 
     /// Whether a window is low; there are none beyond the end.
     public boolean isLow(int window) {
-        return window < counts.size() && counts.get(window) < limit;
+        return window < counts.size() && counts.get(window) < lowThreshold;
     }
 }

@@ -15,22 +15,22 @@ import java.util.stream.IntStream;
 public final class ThroughputShortfall {
 
     /// The evidence that one stretch, chosen in advance, needs: 3.25 standard deviations.
-    public static final double SIGNIFICANT = 5.3;
+    public static final double SIGNIFICANT_EVIDENCE = 5.3;
 
     /// The evidence from which a shortfall cannot be dismissed: two standard deviations.
-    public static final double DOUBTFUL = 2;
+    public static final double SUSPICIOUS_EVIDENCE = 2;
 
     /// Bounds the probability that any of all the windows of a run begins a significant stretch.
-    private static final double FALSE_ALARMS = 0.01;
+    private static final double FALSE_ALARM_PROBABILITY = 0.01;
 
     /// Counts with at least this fraction of the variance of Poisson arrivals are taken as such.
-    private static final double RANDOM = 0.1;
+    private static final double MIN_POISSON_DISPERSION = 0.1;
 
     /// The upper quartile of the difference of two normal values, in standard deviations of one.
     private static final double QUARTILE = 1.63;
 
     /// By how many standard errors chance may raise a baseline above the offered load.
-    private static final double MOST_LUCK = 6;
+    private static final double MAX_BASELINE_STANDARD_ERRORS = 6;
 
     private final Throughput throughput;
     private final long[] sums;
@@ -41,14 +41,16 @@ public final class ThroughputShortfall {
     public ThroughputShortfall(
             Throughput throughput, OfferedLoad offered, int partitions, SimTime end) {
         this.throughput = throughput;
-        sums = new long[throughput.windows() + 1];
-        for (int i = 0; i < throughput.windows(); i++) {
+        sums = new long[throughput.windowCount() + 1];
+        for (int i = 0; i < throughput.windowCount(); i++) {
             sums[i + 1] = sums[i] + throughput.counts().get(i);
         }
         dispersion = dispersion(throughput);
-        var usual = throughput.usual();
-        double asked = offered.until(end).last().perSecond() * partitions * usual.seconds();
-        double luck = MOST_LUCK * Math.sqrt(dispersion * asked / usual.counts().size());
+        var usual = throughput.baseline();
+        double asked = offered.truncatedAt(end).last().perSecond() * partitions * usual.seconds();
+        double luck =
+                MAX_BASELINE_STANDARD_ERRORS
+                        * Math.sqrt(dispersion * asked / usual.counts().size());
         mean = usual.mean() > asked + luck ? usual.mean() : Math.min(usual.mean(), asked);
     }
 
@@ -62,19 +64,20 @@ public final class ThroughputShortfall {
                         .sorted()
                         .toArray();
         double deviation = steps[3 * steps.length / 4] / QUARTILE;
-        double mean = throughput.usual().mean();
-        double ofBaseline = throughput.usual().variance() / mean;
-        boolean isRandom = Math.max(ofBaseline, deviation * deviation / mean) >= RANDOM;
+        double mean = throughput.baseline().mean();
+        double ofBaseline = throughput.baseline().variance() / mean;
+        boolean isRandom =
+                Math.max(ofBaseline, deviation * deviation / mean) >= MIN_POISSON_DISPERSION;
         return isRandom ? Math.max(1, ofBaseline) : ofBaseline;
     }
 
     /// The evidence that the windows `from` (inclusive) to `to` (exclusive) have less than the
     /// usual throughput; 0 if they have 90 % of it.
     public double evidence(int from, int to) {
-        var usual = throughput.usual();
+        var usual = throughput.baseline();
         double done = sums[to] - sums[from];
         int windows = to - from;
-        if (done >= Throughput.SHARE * mean * windows) {
+        if (done >= Throughput.LOW_FRACTION * mean * windows) {
             return 0;
         }
         double baseline = usual.counts().size() / usual.share();
@@ -88,33 +91,33 @@ public final class ThroughputShortfall {
     /// Whether a stretch that was picked for being low, or a longer one with the same beginning, is
     /// too low for chance. The more windows a run has, the more evidence that takes.
     public boolean isSignificant(int from, int to) {
-        int windows = throughput.windows();
+        int windows = throughput.windowCount();
         for (long length = to - from; from + length < windows; length *= 2) {
-            if (evidence(from, (int) (from + length)) > needed()) {
+            if (evidence(from, (int) (from + length)) > requiredEvidence()) {
                 return true;
             }
         }
-        return evidence(from, windows) > needed();
+        return evidence(from, windows) > requiredEvidence();
     }
 
     /// Whether the rest of the run, from a window on, is too low for chance, and low in both
     /// halves.
-    public boolean lastsFrom(int from) {
-        int end = throughput.windows();
+    public boolean staysLowFrom(int from) {
+        int end = throughput.windowCount();
         int middle = (from + end) >>> 1;
         return from < middle
                 && evidence(from, middle) > 0
                 && evidence(middle, end) > 0
-                && evidence(from, end) > needed();
+                && evidence(from, end) > requiredEvidence();
     }
 
     /// The throughput of the rest of the run, as a fraction of the usual.
     public double fractionFrom(int from) {
-        int windows = throughput.windows();
+        int windows = throughput.windowCount();
         return (sums[windows] - sums[from]) / (mean * (windows - from));
     }
 
-    private double needed() {
-        return StrictMath.log(throughput.windows() / FALSE_ALARMS);
+    private double requiredEvidence() {
+        return StrictMath.log(throughput.windowCount() / FALSE_ALARM_PROBABILITY);
     }
 }

@@ -11,7 +11,7 @@ public record AllHealthy() implements Goal {
     @Override
     public Reach reach(Trace trace, Aftermath aftermath) {
         var progress = new Reach.Progress(true);
-        ShardHealthTracker.follow(trace, aftermath.core()::contains, progress::now);
+        ShardHealthTracker.replay(trace, aftermath.core()::contains, progress::now);
         return progress.reach();
     }
 }

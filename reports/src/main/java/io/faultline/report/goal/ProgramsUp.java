@@ -35,7 +35,7 @@ import java.util.TreeSet;
 public record ProgramsUp() implements Goal {
 
     /// The first ephemeral port; all ephemeral ports count as one.
-    private static final int CHOSEN = 32_768;
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     @Override
     public Optional<Need> need() {
@@ -45,12 +45,12 @@ public record ProgramsUp() implements Goal {
     @Override
     public Reach reach(Trace trace, Aftermath aftermath) {
         var state = new State();
-        return Reach.atEachInstant(trace, state::see, state::isUp);
+        return Reach.atEachInstant(trace, state::apply, state::isUp);
     }
 
     /// Whether the goal holds at the end of a trace.
     public boolean holds(Trace trace) {
-        return State.after(trace).lacking().isEmpty();
+        return State.after(trace).describeDifferences().isEmpty();
     }
 
     /// Adds the missing programs and listeners to the result.
@@ -58,12 +58,14 @@ public record ProgramsUp() implements Goal {
     public Judgement judge(Trace trace, Aftermath aftermath, SimTime due, String why) {
         var judgement = Goal.super.judge(trace, aftermath, due, why);
         var state = State.after(trace);
-        return judgement.answer() == Answer.HELD || state.lacking().isEmpty()
+        return judgement.answer() == Answer.HELD || state.describeDifferences().isEmpty()
                 ? judgement
                 : judgement
                         .withFinding(
-                                judgement.finding() + ": " + String.join(", ", state.lacking()))
-                        .about(state.failed());
+                                judgement.finding()
+                                        + ": "
+                                        + String.join(", ", state.describeDifferences()))
+                        .about(state.failedPrograms());
     }
 
     /// The programs running at a point of the trace, and those running before the first fault.
@@ -71,25 +73,27 @@ public record ProgramsUp() implements Goal {
         private final SortedMap<String, SortedSet<Integer>> running = new TreeMap<>();
         private final SortedMap<String, Integer> exited = new TreeMap<>();
         private final SortedMap<String, String> hung = new TreeMap<>();
-        private Optional<SortedMap<String, SortedSet<Integer>>> before = Optional.empty();
+        private Optional<SortedMap<String, SortedSet<Integer>>> runningBeforeFault =
+                Optional.empty();
 
         /// The cached result of [#isUp()], cleared by any event that may change it.
         private Optional<Boolean> isUp = Optional.empty();
 
         static State after(Trace trace) {
             var state = new State();
-            trace.except(Printed.class).forEach(state::see);
+            trace.except(Printed.class).forEach(state::apply);
             return state;
         }
 
-        void see(Trace.Entry entry) {
+        void apply(Trace.Entry entry) {
             switch (entry.what()) {
-                case FaultInjected _ when before.isEmpty() -> before = Optional.of(copy());
+                case FaultInjected _ when runningBeforeFault.isEmpty() ->
+                        runningBeforeFault = Optional.of(copyOfRunning());
                 case NodeCrashed(var node) -> running.remove(node.name());
                 case Printed _ -> {
                     return;
                 }
-                case ProgramObserved program -> see(program, entry.actor());
+                case ProgramObserved program -> apply(program, entry.actor());
                 default -> {
                     return;
                 }
@@ -99,12 +103,12 @@ public record ProgramsUp() implements Goal {
 
         boolean isUp() {
             if (isUp.isEmpty()) {
-                isUp = Optional.of(lacking().isEmpty());
+                isUp = Optional.of(describeDifferences().isEmpty());
             }
             return isUp.get();
         }
 
-        private void see(ProgramObserved program, String name) {
+        private void apply(ProgramObserved program, String name) {
             switch (program) {
                 case ProgramStarted _ -> {
                     running.put(name, new TreeSet<>());
@@ -116,8 +120,8 @@ public record ProgramsUp() implements Goal {
                     running.remove(name);
                     exited.put(name, code);
                 }
-                case PortOpened(var port) -> ports(name).add(kind(port));
-                case PortClosed(var port) -> ports(name).remove(kind(port));
+                case PortOpened(var port) -> ports(name).add(canonicalPort(port));
+                case PortClosed(var port) -> ports(name).remove(canonicalPort(port));
                 default -> {}
             }
         }
@@ -126,28 +130,28 @@ public record ProgramsUp() implements Goal {
             return running.getOrDefault(name, new TreeSet<>());
         }
 
-        private static int kind(int port) {
-            return Math.min(port, CHOSEN);
+        private static int canonicalPort(int port) {
+            return Math.min(port, FIRST_EPHEMERAL_PORT);
         }
 
-        private SortedMap<String, SortedSet<Integer>> copy() {
+        private SortedMap<String, SortedSet<Integer>> copyOfRunning() {
             var copy = new TreeMap<String, SortedSet<Integer>>();
             running.forEach((name, ports) -> copy.put(name, new TreeSet<>(ports)));
             return copy;
         }
 
         /// The programs that should be running, and are down or hang.
-        List<String> failed() {
-            return before.orElse(running).keySet().stream()
+        List<String> failedPrograms() {
+            return runningBeforeFault.orElse(running).keySet().stream()
                     .filter(name -> exited.getOrDefault(name, -1) != 0)
                     .filter(name -> !running.containsKey(name) || hung.containsKey(name))
                     .toList();
         }
 
         /// Human-readable differences from the state before the first fault.
-        List<String> lacking() {
+        List<String> describeDifferences() {
             var lacking = new ArrayList<String>();
-            var wanted = new TreeMap<>(before.orElse(running));
+            var wanted = new TreeMap<>(runningBeforeFault.orElse(running));
             wanted.keySet().removeIf(name -> exited.getOrDefault(name, -1) == 0);
             for (var name : wanted.keySet()) {
                 if (exited.containsKey(name)) {
@@ -158,8 +162,8 @@ public record ProgramsUp() implements Goal {
                     lacking.add(name + " hangs: no thread can run again, and " + hung.get(name));
                 }
             }
-            var now = listeners(running);
-            listeners(wanted)
+            var now = listenerCounts(running);
+            listenerCounts(wanted)
                     .forEach((port, count) -> {
                         int left = now.getOrDefault(port, 0);
                         if (left < count) {
@@ -172,7 +176,7 @@ public record ProgramsUp() implements Goal {
             return lacking;
         }
 
-        private static SortedMap<Integer, Integer> listeners(
+        private static SortedMap<Integer, Integer> listenerCounts(
                 SortedMap<String, SortedSet<Integer>> programs) {
             var listeners = new TreeMap<Integer, Integer>();
             programs.values()

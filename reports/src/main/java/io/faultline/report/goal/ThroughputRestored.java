@@ -49,9 +49,9 @@ public record ThroughputRestored() implements Goal {
         var progress = new Reach.Progress(true);
         for (var dip : dips(throughput, aftermath)) {
             if (dip.counts) {
-                progress.now(throughput.begin(dip.from), false);
-                if (dip.to < throughput.windows()) {
-                    progress.now(throughput.begin(dip.to), true);
+                progress.now(throughput.windowStart(dip.from), false);
+                if (dip.to < throughput.windowCount()) {
+                    progress.now(throughput.windowStart(dip.to), true);
                 }
             }
         }
@@ -67,8 +67,9 @@ public record ThroughputRestored() implements Goal {
         }
         var throughput = Throughput.of(trace, aftermath.offered(), aftermath.end()).orElseThrow();
         var shortfall = shortfall(throughput, aftermath);
-        int late = throughput.firstFrom(due.isBefore(aftermath.end()) ? due : aftermath.end());
-        if (aftermath.core().isWhole() && shortfall.lastsFrom(late)) {
+        int late =
+                throughput.firstWindowFrom(due.isBefore(aftermath.end()) ? due : aftermath.end());
+        if (aftermath.core().isWhole() && shortfall.staysLowFrom(late)) {
             return changed(
                     judgement,
                     Answer.VIOLATED,
@@ -76,15 +77,16 @@ public record ThroughputRestored() implements Goal {
                             .formatted(Quantity.share(shortfall.fractionFrom(late)), due));
         }
         return dips(throughput, aftermath).stream()
-                .filter(dip -> !dip.counts && dip.evidence > ThroughputShortfall.DOUBTFUL)
-                .filter(dip -> throughput.begin(dip.to).isAfter(due))
+                .filter(dip ->
+                        !dip.counts && dip.evidence > ThroughputShortfall.SUSPICIOUS_EVIDENCE)
+                .filter(dip -> throughput.windowStart(dip.to).isAfter(due))
                 .findFirst()
                 .map(dip ->
                         changed(
                                 judgement,
                                 Answer.INCONCLUSIVE,
                                 "throughput was low at %s, which may be noise; use a longer warmup and quiet phase to decide"
-                                        .formatted(throughput.begin(dip.from))))
+                                        .formatted(throughput.windowStart(dip.from))))
                 .orElse(judgement);
     }
 
@@ -100,18 +102,19 @@ public record ThroughputRestored() implements Goal {
     private static List<Dip> dips(Throughput throughput, Aftermath aftermath) {
         var shortfall = shortfall(throughput, aftermath);
         var dips = new ArrayList<Dip>();
-        int from = throughput.usual().end();
-        int healed = throughput.firstFrom(aftermath.healed());
+        int from = throughput.baseline().end();
+        int healed = throughput.firstWindowFrom(aftermath.healed());
         int since = Math.max(from, healed);
-        while (from < throughput.windows()) {
+        while (from < throughput.windowCount()) {
             int to = from;
             while (throughput.isLow(to)) {
                 to++;
             }
             if (to > from && (to - from > 1 || throughput.isLow(from - 1))) {
-                double evidence = shortfall.evidence(Math.min(since, from), throughput.windows());
+                double evidence =
+                        shortfall.evidence(Math.min(since, from), throughput.windowCount());
                 boolean counts =
-                        evidence > ThroughputShortfall.SIGNIFICANT
+                        evidence > ThroughputShortfall.SIGNIFICANT_EVIDENCE
                                 || shortfall.isSignificant(from, to);
                 if (!counts && from < healed) {
                     dips.add(new Dip(from, Math.min(to, healed), true, evidence));

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 /// with the shared style sheet, inline scripts and a content security policy.
 public final class Html {
 
-    private static final int UNFINISHED_SECONDS = 4;
+    private static final int REFRESH_SECONDS = 4;
 
     private final StringBuilder html = new StringBuilder();
 
     private Html() {}
 
     /// Starts an HTML fragment.
-    public static Html part() {
+    public static Html fragment() {
         return new Html();
     }
 
@@ -43,27 +43,27 @@ public final class Html {
     /// Renders a document for a local server. It may fetch from that server only.
     ///
     /// @param name the base name of its style sheet and script
-    public static String served(String name, String title, Consumer<Html> main) {
+    public static String servedPage(String name, String title, Consumer<Html> main) {
         return page(
                 title,
                 resource("report.css") + resource(name + ".css"),
                 List.of(resource(name + ".js")),
                 new Head(
                         "connect-src 'self'; frame-src 'self'; ",
-                        "<noscript>" + refresh(2) + "</noscript>\n"),
+                        "<noscript>" + refreshTag(2) + "</noscript>\n"),
                 Optional.empty(),
                 main);
     }
 
     /// Renders a document about work in progress, which reloads itself every few seconds until the
     /// final document replaces it.
-    public static String unfinished(
+    public static String inProgressPage(
             String title, String style, List<String> scripts, Consumer<Html> main) {
-        var head = new Head("", refresh(UNFINISHED_SECONDS) + "\n");
+        var head = new Head("", refreshTag(REFRESH_SECONDS) + "\n");
         return page(title, style, scripts, head, Optional.empty(), main);
     }
 
-    private static String refresh(int seconds) {
+    private static String refreshTag(int seconds) {
         return "<meta http-equiv=\"refresh\" content=\"" + seconds + "\">";
     }
 
@@ -109,11 +109,11 @@ public final class Html {
         html.element("title", title);
         html.raw("<style>" + style + "</style>\n</head>\n<body>\n");
         var paint = SvgStyleInliner.of(style);
-        html.raw(paint.on(resource("patterns.svg")));
+        html.raw(paint.applyTo(resource("patterns.svg")));
         html.raw("<main>\n");
-        var content = part();
+        var content = fragment();
         main.accept(content);
-        html.raw(paint.on(content.toString()));
+        html.raw(paint.applyTo(content.toString()));
         html.raw("</main>\n");
         data.ifPresent(json -> {
             html.raw("<script type=\"application/json\" id=\"run-data\">");
@@ -191,7 +191,7 @@ public final class Html {
     }
 
     /// Appends a numeric table cell, labelled with its column for screens too narrow for a table.
-    public void number(String column, String value) {
+    public void numberCell(String column, String value) {
         write("<td class=\"number\" data-column=\"%s\">%s</td>", column, value);
     }
 
@@ -226,12 +226,12 @@ public final class Html {
     }
 
     /// Returns the text with a full stop, unless it already ends a sentence.
-    public static String stopped(String text) {
+    public static String withFullStop(String text) {
         return Stream.of(".", "!", "?").anyMatch(text::endsWith) ? text : text + ".";
     }
 
     /// Returns the text with its first letter in upper case.
-    public static String capital(String text) {
+    public static String capitalise(String text) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

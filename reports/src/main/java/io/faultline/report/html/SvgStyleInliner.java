@@ -46,7 +46,7 @@ record SvgStyleInliner(List<Map.Entry<String, Map<String, String>>> attributes) 
     }
 
     /// Adds the attributes to the elements of a page.
-    String on(String markup) {
+    String applyTo(String markup) {
         var known = new HashMap<String, String>(); // never iterated
         var painted = new StringBuilder();
         int copied = 0;

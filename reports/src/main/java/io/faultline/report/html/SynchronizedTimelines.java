@@ -10,18 +10,19 @@ import java.util.stream.IntStream;
 /// time range and cursor. Also assembles the timeline script for the report of a single run.
 ///
 /// @param runs at least one
-/// @param alike the shards whose history is the same in all runs; their rows are collapsed
-public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
+/// @param identicalShards the shards whose history is the same in all runs; their rows are
+///   collapsed
+public record SynchronizedTimelines(List<Told> runs, List<String> identicalShards) {
 
     /// The script files common to all timelines.
-    private static final List<String> PARTS =
+    private static final List<String> COMMON_SCRIPTS =
             List.of("data", "lanes", "drawing", "curves", "moving", "cluster", "moments");
 
     /// The entry script of a single run's report, which also lists the run's events.
-    private static final String FOR_ONE = "search";
+    private static final String SINGLE_RUN_SCRIPT = "search";
 
     /// The entry script of a report with several runs.
-    static final String FOR_SEVERAL = "several";
+    static final String MULTI_RUN_SCRIPT = "several";
 
     private static final String BEGIN = "<script type=\"application/json\" id=\"run-data\">";
     private static final String END = "</script>";
@@ -35,7 +36,7 @@ public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
 
     /// Extracts the timeline data from a run's HTML report, which an earlier version may have
     /// written.
-    public static Optional<String> dataOf(String page) {
+    public static Optional<String> extractData(String page) {
         int begin = page.indexOf(BEGIN);
         int end = page.indexOf(END, Math.max(0, begin));
         return begin < 0 || end < 0
@@ -44,14 +45,14 @@ public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
     }
 
     /// The script of a single run's report.
-    public static String scriptOfOne() {
-        return script(FOR_ONE, "\"\"");
+    public static String singleRunScript() {
+        return script(SINGLE_RUN_SCRIPT, "\"\"");
     }
 
     /// Concatenates the script files into one private scope per run.
     static String script(String last, String runs) {
-        return IntStream.rangeClosed(0, PARTS.size())
-                .mapToObj(i -> i < PARTS.size() ? PARTS.get(i) : last)
+        return IntStream.rangeClosed(0, COMMON_SCRIPTS.size())
+                .mapToObj(i -> i < COMMON_SCRIPTS.size() ? COMMON_SCRIPTS.get(i) : last)
                 .map(part -> Html.resource("timeline/" + part + ".js"))
                 .collect(
                         Collectors.joining(
@@ -72,7 +73,10 @@ public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
                         + Html.resource("campaign.css")
                         + Html.resource("timeline.css")
                         + UPlot.style(),
-                List.of(UPlot.script(), script(FOR_SEVERAL, ids), Html.resource("campaign.js")),
+                List.of(
+                        UPlot.script(),
+                        script(MULTI_RUN_SCRIPT, ids),
+                        Html.resource("campaign.js")),
                 Optional.empty(),
                 main);
     }
@@ -84,7 +88,7 @@ public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
             var run = runs.get(i);
             html.write("<h3 class=\"run\">%s</h3>\n<div class=\"card live\" ", run.name());
             html.write("id=\"live-%s\" data-end=\"%s\" ", i + 1, end);
-            html.write("data-alike=\"%s\"><noscript>", String.join(" ", alike));
+            html.write("data-alike=\"%s\"><noscript>", String.join(" ", identicalShards));
             html.raw(
                     "The timeline requires JavaScript; the run's HTML report contains a static"
                             + " version.");

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Builds an HTML table with one row for each item, by default in a container that scrolls
-/// sideways. Start with [Html#table] or [Html#matrix], add the headings, and write the [#rows].
+/// sideways. Start with [Html#table] or [Html#matrix], add the headings, and write the
+/// [#writeRows].
 public final class Table<T> {
 
     private final Html html;
     private final Iterable<T> items;
-    private final Html head = Html.part();
-    private final Html caption = Html.part();
+    private final Html head = Html.fragment();
+    private final Html caption = Html.fragment();
     private String attributes;
     private String container = "<div class=\"scroll\">";
 
@@ -27,14 +28,14 @@ public final class Table<T> {
     }
 
     /// Limits the height of a long table, which scripts find by its id.
-    public Table<T> tall(String id) {
+    public Table<T> limitHeight(String id) {
         container = "<div class=\"scroll tall\">";
         attributes += " id=\"" + id + "\"";
         return this;
     }
 
     /// Omits the container, for a table that always fits.
-    public Table<T> narrow() {
+    public Table<T> withoutContainer() {
         container = "";
         return this;
     }
@@ -45,17 +46,17 @@ public final class Table<T> {
     }
 
     /// Adds columns of text.
-    public Table<T> text(String... headings) {
+    public Table<T> textColumns(String... headings) {
         return headings("<th>%s</th>", List.of(headings));
     }
 
-    /// Adds columns of numbers, whose cells are written by [Html#number].
-    public Table<T> numbers(String... headings) {
+    /// Adds columns of numbers, whose cells are written by [Html#numberCell].
+    public Table<T> numberColumns(String... headings) {
         return headings("<th class=\"number\">%s</th>", List.of(headings));
     }
 
     /// Adds the empty cell above the row headings of a matrix.
-    public Table<T> corner() {
+    public Table<T> cornerCell() {
         return headings("<td class=\"gap\">%s</td>", List.of(""));
     }
 
@@ -70,8 +71,8 @@ public final class Table<T> {
     }
 
     /// Writes the table, given a writer for the cells of one row.
-    public void rows(Consumer<T> cells) {
-        body(
+    public void writeRows(Consumer<T> cells) {
+        writeBody(
                 "\n",
                 item -> {
                     html.raw("<tr>");
@@ -81,7 +82,7 @@ public final class Table<T> {
     }
 
     /// Writes the table, given the markup before the first row and a writer for whole rows.
-    public void body(String start, Consumer<T> row) {
+    public void writeBody(String start, Consumer<T> row) {
         html.raw(container + "<table" + attributes + ">" + caption);
         html.raw(head.toString().isEmpty() ? "" : "<thead><tr>" + head + "</tr></thead>");
         html.raw("<tbody>" + start);

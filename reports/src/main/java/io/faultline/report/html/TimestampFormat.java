@@ -10,33 +10,34 @@ import java.util.regex.Pattern;
 /// clock time (`1:00:10.000` for `3610.000s`) if the run lasts an hour or more. `timeline/data.js`
 /// does the same.
 ///
-/// @param areByClock whether timestamps are formatted as clock time
-public record TimestampFormat(boolean areByClock) {
+/// @param usesClockTime whether timestamps are formatted as clock time
+public record TimestampFormat(boolean usesClockTime) {
 
     private static final long HOUR = Quantity.nanosPer("h");
     private static final Pattern INSTANT =
             Pattern.compile("(?i)\\b(at|from|to|until|since) (\\d+)(\\.\\d+)s\\b");
 
     /// The format for a run that ends at the given time.
-    public static TimestampFormat until(SimTime end) {
+    public static TimestampFormat forRunEndingAt(SimTime end) {
         return new TimestampFormat(end.nanos() >= HOUR);
     }
 
     /// Formats one timestamp.
-    public String of(SimTime time) {
+    public String format(SimTime time) {
         return in("at " + time).substring(3);
     }
 
     /// Reformats the timestamps in a sentence, with no time finer than a millisecond.
     public String in(String sentence) {
         var text = Quantity.inMilliseconds(sentence);
-        return areByClock
+        return usesClockTime
                 ? INSTANT.matcher(text)
-                        .replaceAll(it -> it.group(1) + " " + byClock(it.group(2)) + it.group(3))
+                        .replaceAll(
+                                it -> it.group(1) + " " + toClockTime(it.group(2)) + it.group(3))
                 : text;
     }
 
-    private static String byClock(String seconds) {
+    private static String toClockTime(String seconds) {
         long all = Long.parseLong(seconds);
         return String.format(Locale.ROOT, "%d:%02d:%02d", all / 3600, all / 60 % 60, all % 60);
     }

@@ -35,19 +35,19 @@ final class Attribution {
     final Injection none = new Injection(Injection.NO_FAULT, FaultImpact.NO_FAULT, 0, List.of());
 
     private final Course course;
-    private final long aftermath;
+    private final long gracePeriodNanos;
     private final SortedMap<Integer, List<Injection>> byFault = new TreeMap<>();
-    private final Map<InjectionId, Injection> byStrike = new HashMap<>(); // never iterated
-    private final Set<Injection> inForce = new LinkedHashSet<>();
+    private final Map<InjectionId, Injection> byInjectionId = new HashMap<>(); // never iterated
+    private final Set<Injection> activeInjections = new LinkedHashSet<>();
     private final SortedMap<Integer, Injection> lastEffective = new TreeMap<>();
     // By entry index, so that the causal chain of a flapping node is walked only once.
     private final Map<Integer, Optional<Injection>> causes = new HashMap<>();
 
-    /// @param aftermath for how long after its last effect a fault can still be charged
-    Attribution(Course course, Duration aftermath) {
+    /// @param gracePeriodNanos for how long after its last effect a fault can still be charged
+    Attribution(Course course, Duration gracePeriodNanos) {
         this.course = course;
-        this.aftermath = aftermath.toNanos();
-        course.on(FaultInjected.class).then(this::injected);
+        this.gracePeriodNanos = gracePeriodNanos.toNanos();
+        course.on(FaultInjected.class).then(this::onFaultInjected);
         course.on(FaultTookEffect.class)
                 .then((at, it) ->
                         of(InjectionId.of(it))
@@ -62,39 +62,39 @@ final class Attribution {
                                 .ifPresent(injection -> {
                                     injection.ended = at.time().nanos();
                                     injection.lastActive = injection.ended;
-                                    inForce.remove(injection);
+                                    activeInjections.remove(injection);
                                 }));
     }
 
-    private void injected(Trace.Entry at, FaultInjected fault) {
+    private void onFaultInjected(Trace.Entry at, FaultInjected fault) {
         var injection =
                 new Injection(fault.fault(), fault.kind(), at.time().nanos(), fault.targets());
         byFault.computeIfAbsent(fault.fault(), _ -> new ArrayList<>()).add(injection);
-        byStrike.put(InjectionId.of(fault), injection);
-        inForce.add(injection);
+        byInjectionId.put(InjectionId.of(fault), injection);
+        activeInjections.add(injection);
     }
 
     Optional<Injection> of(InjectionId strike) {
-        return Optional.ofNullable(byStrike.get(strike));
+        return Optional.ofNullable(byInjectionId.get(strike));
     }
 
     /// The injections of each fault, in the order of the scenario.
-    Collection<List<Injection>> faults() {
+    Collection<List<Injection>> injectionsByFault() {
         return byFault.values();
     }
 
     /// The fault that directly caused a change of a node. Empty if a recovery, an operator or the
     /// node itself did.
     Optional<Injection> cause(Trace.Entry change) {
-        var cause = walk(change);
+        var cause = walkCausalChain(change);
         causes.put(change.index(), cause);
         return cause;
     }
 
-    private Optional<Injection> walk(Trace.Entry change) {
+    private Optional<Injection> walkCausalChain(Trace.Entry change) {
         var at = change;
         while (!causes.containsKey(at.index())) {
-            switch (Aside.open(at.what())) {
+            switch (Aside.unwrap(at.what())) {
                 case FaultInjected fault -> {
                     return of(InjectionId.of(fault));
                 }
@@ -116,8 +116,8 @@ final class Attribution {
     }
 
     /// The fault that keeps a shard down after the one that took it down has ended.
-    Optional<Injection> successor(PartitionId shard) {
-        return inForce.stream()
+    Optional<Injection> succeedingFault(PartitionId shard) {
+        return activeInjections.stream()
                 .filter(it -> it.tookEffect && it.targets(shard))
                 .min(
                         Comparator.comparing((Injection it) -> !it.takesShardsDown)
@@ -125,26 +125,26 @@ final class Attribution {
     }
 
     /// The fault to charge with harm to a shard that no fault has taken down: the latest one that
-    /// is degrading the shard, or else the [#latest].
-    Injection suspect(PartitionId shard, long now) {
+    /// is degrading the shard, or else the [#latestFault].
+    Injection likelyCause(PartitionId shard, long now) {
         Injection found = null;
         for (var it : lastEffective.values()) {
-            if (it.isInForce()
+            if (it.isActive()
                     && !it.takesShardsDown
                     && it.targets(shard)
                     && (found == null || it.began >= found.began)) {
                 found = it;
             }
         }
-        return found == null ? latest(now) : found;
+        return found == null ? latestFault(now) : found;
     }
 
     /// The fault that acted last, unless it has been over for too long.
-    Injection latest(long now) {
+    Injection latestFault(long now) {
         var found = none;
         for (var it : lastEffective.values()) {
-            boolean isActing = it.isInForce() && (!it.takesShardsDown || it.shardsDown > 0);
-            if ((isActing || now - it.lastActive <= aftermath)
+            boolean isActing = it.isActive() && (!it.takesShardsDown || it.shardsDown > 0);
+            if ((isActing || now - it.lastActive <= gracePeriodNanos)
                     && (found == none || it.lastActive >= found.lastActive)) {
                 found = it;
             }

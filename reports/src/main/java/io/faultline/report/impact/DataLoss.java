@@ -15,7 +15,7 @@ public record DataLoss(long buckets, long keys, long acknowledged, Duration writ
     public static final DataLoss NONE = new DataLoss(0, 0, 0, Duration.ZERO, Duration.ZERO);
 
     /// Both losses together: counts add up, and the longer window counts.
-    public DataLoss and(DataLoss other) {
+    public DataLoss plus(DataLoss other) {
         return new DataLoss(
                 buckets + other.buckets,
                 keys + other.keys,

@@ -26,59 +26,67 @@ final class DataLossTracker {
     private final Map<Log, BitSet> discarded = new HashMap<>(); // never iterated
 
     /// The operations that one peer logged in one epoch.
-    private record Log(NodeId by, long epoch) {}
+    private record Log(NodeId peer, long epoch) {}
 
     DataLossTracker(ShardStates states, Attribution attribution) {
         this.states = states;
         this.attribution = attribution;
     }
 
-    void follow(Course course) {
+    void subscribe(Course course) {
         var buckets = course.buckets();
-        course.on(BucketLost.class).then((at, _) -> wiped(at, new DataLoss(1, 0, 0, ZERO, ZERO)));
-        course.on(KeyLost.class).then((at, _) -> wiped(at, new DataLoss(0, 1, 0, ZERO, ZERO)));
+        course.on(BucketLost.class)
+                .then((at, _) -> recordWipe(at, new DataLoss(1, 0, 0, ZERO, ZERO)));
+        course.on(KeyLost.class).then((at, _) -> recordWipe(at, new DataLoss(0, 1, 0, ZERO, ZERO)));
         course.on(BucketTaken.class)
                 .then((at, it) -> {
-                    if (buckets.lost().isPositive()) {
-                        var loss = new DataLoss(0, 0, 0, buckets.lost(), ZERO);
-                        lose(at, states.formerOwner(it.bucket()), loss);
+                    if (buckets.lostWriteWindow().isPositive()) {
+                        var loss = new DataLoss(0, 0, 0, buckets.lostWriteWindow(), ZERO);
+                        recordLoss(at, states.formerOwner(it.bucket()), loss);
                     }
                 });
         course.on(StateRestored.class)
                 .then((at, it) ->
-                        lose(
+                        recordLoss(
                                 at,
                                 states.of(it.partition()),
                                 new DataLoss(0, 0, 0, ZERO, it.lost())));
-        course.on(AnswersForgotten.class).then((at, it) -> forget(at, it.node(), it.answers()));
-        course.on(OperationsDiscarded.class).then(this::discard);
+        course.on(AnswersForgotten.class)
+                .then((at, it) -> recordForgottenWrites(at, it.node(), it.answers()));
+        course.on(OperationsDiscarded.class).then(this::onOperationsDiscarded);
     }
 
     /// An operation that several peers discard counts once.
-    private void discard(Trace.Entry at, OperationsDiscarded range) {
+    private void onOperationsDiscarded(Trace.Entry at, OperationsDiscarded range) {
         var known =
                 discarded.computeIfAbsent(new Log(range.by(), range.epoch()), _ -> new BitSet());
         int before = known.cardinality();
         known.set(range.first(), range.last() + 1);
-        forget(at, range.peer(), known.cardinality() - before);
+        recordForgottenWrites(at, range.peer(), known.cardinality() - before);
     }
 
-    private void forget(Trace.Entry at, NodeId node, int count) {
-        lose(at, states.on(node).stream().findFirst(), new DataLoss(0, 0, count, ZERO, ZERO));
+    private void recordForgottenWrites(Trace.Entry at, NodeId node, int count) {
+        recordLoss(
+                at,
+                states.shardsOn(node).stream().findFirst(),
+                new DataLoss(0, 0, count, ZERO, ZERO));
     }
 
-    private void wiped(Trace.Entry at, DataLoss loss) {
-        add(attribution.cause(at).orElseGet(() -> attribution.latest(at.time().nanos())), loss);
+    private void recordWipe(Trace.Entry at, DataLoss loss) {
+        add(
+                attribution.cause(at).orElseGet(() -> attribution.latestFault(at.time().nanos())),
+                loss);
     }
 
-    private void lose(Trace.Entry at, Optional<Shard> shard, DataLoss loss) {
+    private void recordLoss(Trace.Entry at, Optional<Shard> shard, DataLoss loss) {
         long now = at.time().nanos();
         add(
-                shard.map(it -> states.charged(it, now)).orElseGet(() -> attribution.latest(now)),
+                shard.map(it -> states.responsibleFault(it, now))
+                        .orElseGet(() -> attribution.latestFault(now)),
                 loss);
     }
 
     private static void add(Injection fault, DataLoss loss) {
-        fault.lost = fault.lost.and(loss);
+        fault.dataLoss = fault.dataLoss.plus(loss);
     }
 }

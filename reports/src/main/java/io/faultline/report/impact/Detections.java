@@ -27,7 +27,7 @@ final class Detections {
     private final boolean hasElections;
     private NodeId leader;
     private long leaderlessSince = NOT_YET;
-    private Injection leaderTakenBy;
+    private Injection leaderLossCause;
     private long longestLeaderless;
 
     Detections(Course course, ShardStates states, Attribution attribution) {
@@ -36,72 +36,75 @@ final class Detections {
         leaders = course.leaders();
         hasElections = course.has(VoteAsked.class) || course.has(LeaderElected.class);
         course.on(StatusChanged.class)
-                .then((at, it) -> states.of(it.partition()).ifPresent(one -> judged(one, at, it)));
-        course.on(IncidentFound.class).then((at, it) -> it.nodes().forEach(one -> missed(one, at)));
+                .then((at, it) ->
+                        states.of(it.partition()).ifPresent(one -> onStatusChanged(one, at, it)));
+        course.on(IncidentFound.class)
+                .then((at, it) -> it.nodes().forEach(one -> onAbsenceNoticed(one, at)));
         course.on(SelfStopped.class)
                 .then((at, it) -> {
                     if (it.cause() == SelfStopCause.CHECKS_FAILED) {
-                        states.on(it.node()).forEach(shard -> declared(shard, at));
+                        states.shardsOn(it.node()).forEach(shard -> onDeclaredFailed(shard, at));
                     }
                 });
-        course.on(VoteAsked.class).then((at, _) -> missed(leader, at));
-        course.on(LeaderElected.class).then((at, _) -> missed(leader, at));
-        leaders.onChange(at -> course.afterwards(() -> leadChanged(at)));
+        course.on(VoteAsked.class).then((at, _) -> onAbsenceNoticed(leader, at));
+        course.on(LeaderElected.class).then((at, _) -> onAbsenceNoticed(leader, at));
+        leaders.onChange(at -> course.afterwards(() -> onLeaderChanged(at)));
     }
 
-    private void judged(Shard shard, Trace.Entry at, StatusChanged change) {
+    private void onStatusChanged(Shard shard, Trace.Entry at, StatusChanged change) {
         if (change.to() == PartitionStatus.FAILED) {
-            declared(shard, at);
+            onDeclaredFailed(shard, at);
         }
         shard.isDeclaredFailed = change.to() == PartitionStatus.FAILED;
     }
 
     /// A shard that is up is declared failed because of a fault that degrades it, or by mistake.
-    private void declared(Shard shard, Trace.Entry at) {
+    private void onDeclaredFailed(Shard shard, Trace.Entry at) {
         long now = at.time().nanos();
-        if (shard.down != null) {
-            detect(shard, now);
+        if (shard.downCause != null) {
+            recordDetection(shard, now);
             return;
         }
-        var fault = states.charged(shard, now);
+        var fault = states.responsibleFault(shard, now);
         boolean isFirst = !fault.equals(shard.fault) || !shard.isDetected;
         if (isFirst && fault.targets(shard.id)) {
             boolean wasDown = fault.equals(shard.fault) && shard.downSince >= fault.began;
-            fault.detectedAfter(now - (wasDown ? shard.downSince : fault.began));
+            fault.recordDetection(now - (wasDown ? shard.downSince : fault.began));
         }
         shard.fault = fault;
         shard.isDetected = true;
     }
 
     /// Peers or voters act on the absence of a node.
-    private void missed(NodeId node, Trace.Entry at) {
-        states.on(node).stream()
-                .filter(shard -> shard.down != null)
-                .forEach(shard -> detect(shard, at.time().nanos()));
+    private void onAbsenceNoticed(NodeId node, Trace.Entry at) {
+        states.shardsOn(node).stream()
+                .filter(shard -> shard.downCause != null)
+                .forEach(shard -> recordDetection(shard, at.time().nanos()));
     }
 
-    private static void detect(Shard shard, long now) {
+    private static void recordDetection(Shard shard, long now) {
         if (!shard.isDetected) {
             shard.isDetected = true;
-            shard.fault.detectedAfter(now - Math.max(shard.downSince, shard.fault.began));
+            shard.fault.recordDetection(now - Math.max(shard.downSince, shard.fault.began));
         }
     }
 
-    private void leadChanged(Trace.Entry at) {
+    private void onLeaderChanged(Trace.Entry at) {
         long now = at.time().nanos();
         var current = leaders.leader();
         if (current.isPresent()) {
-            closeGap(now);
+            endLeaderlessPeriod(now);
             leader = current.get().node();
         } else if (leader != null && leaderlessSince == NOT_YET) {
             leaderlessSince = now;
-            leaderTakenBy = states.charged(leader, now);
+            leaderLossCause = states.responsibleFault(leader, now);
         }
     }
 
-    private void closeGap(long now) {
+    private void endLeaderlessPeriod(long now) {
         if (leaderlessSince != NOT_YET) {
-            leaderTakenBy.leaderless = Math.max(leaderTakenBy.leaderless, now - leaderlessSince);
+            leaderLossCause.leaderlessNanos =
+                    Math.max(leaderLossCause.leaderlessNanos, now - leaderlessSince);
             longestLeaderless = Math.max(longestLeaderless, now - leaderlessSince);
             leaderlessSince = NOT_YET;
         }
@@ -113,9 +116,9 @@ final class Detections {
     Optional<Duration> finish(long end) {
         if (hasElections && leader == null) {
             leaderlessSince = 0;
-            leaderTakenBy = attribution.latest(end);
+            leaderLossCause = attribution.latestFault(end);
         }
-        closeGap(end);
+        endLeaderlessPeriod(end);
         return Optional.of(Duration.ofNanos(longestLeaderless)).filter(_ -> hasElections);
     }
 }

@@ -17,17 +17,17 @@ final class Downtime {
     long to;
 
     /// When the shard was seen to serve again.
-    long confirmed = NOT_YET;
+    long servingConfirmedAt = NOT_YET;
 
     /// When the fault let the shard return.
-    long lifted = NOT_YET;
+    long faultLiftedAt = NOT_YET;
 
     /// Whether it is certain that clients could not be served. A shard that is only cut off from
     /// the coordinator, or was only told to pause, may still serve them.
     boolean isCertain;
 
     /// Whether a pause for the recovery of other shards is its only reason.
-    boolean isStandstill = true;
+    boolean isRecoveryPause = true;
 
     /// Whether the shard served a client meanwhile.
     boolean wasServed;
@@ -36,7 +36,7 @@ final class Downtime {
     boolean isMasked;
 
     /// Whether a request for a replicated key failed meanwhile.
-    boolean isKeyFailed;
+    boolean hasKeyRequestFailed;
 
     long failedRequests;
 
@@ -57,20 +57,20 @@ final class Downtime {
     }
 
     /// Charges the rest to another fault.
-    void handOver(Injection fault, long now) {
+    void transferBlame(Injection fault, long now) {
         if (!fault.equals(fault())) {
             shares.add(new Share(fault, now));
-            lifted = NOT_YET;
+            faultLiftedAt = NOT_YET;
         }
     }
 
     /// Whether clients refute the outage: some were served, and none failed.
     boolean isRefuted() {
-        return failedRequests == 0 && (!isCertain && wasServed || isMasked && !isKeyFailed);
+        return failedRequests == 0 && (!isCertain && wasServed || isMasked && !hasKeyRequestFailed);
     }
 
     /// Charges each fault with its part.
-    void charge(PartitionId shard) {
+    void chargeFaults(PartitionId shard) {
         for (int i = 0; i < shares.size(); i++) {
             var share = shares.get(i);
             var period =
@@ -80,19 +80,22 @@ final class Downtime {
                                     shares.get(i + 1).from,
                                     ServiceBack.OVERLAPPED,
                                     NOT_YET)
-                            : last(share);
+                            : finalPeriod(share);
             if (period.to() > period.from()) {
-                share.fault.charge(shard, period);
+                share.fault.chargeOutage(shard, period);
             }
         }
     }
 
-    private Period last(Share share) {
-        if (confirmed == NOT_YET) {
+    private Period finalPeriod(Share share) {
+        if (servingConfirmedAt == NOT_YET) {
             return new Period(share.from, to, ServiceBack.NEVER, NOT_YET);
         }
         long ended = share.fault.ended;
-        long since = lifted == NOT_YET && ended > share.from && ended <= confirmed ? ended : lifted;
+        long since =
+                faultLiftedAt == NOT_YET && ended > share.from && ended <= servingConfirmedAt
+                        ? ended
+                        : faultLiftedAt;
         var end = since == NOT_YET ? ServiceBack.RECOVERED : ServiceBack.FAULT_ENDED;
         return new Period(share.from, to, end, since);
     }

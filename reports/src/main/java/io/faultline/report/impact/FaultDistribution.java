@@ -21,25 +21,25 @@ import java.util.stream.Collectors;
 /// sample to each component.
 ///
 /// @param target the fault's target; empty unless it is the same in all runs
-/// @param detected the longest time to detection, in the rows where the fault was detected
+/// @param detectionTimes the longest time to detection, in the rows where the fault was detected
 /// @param serviceBack for each way in which service returned, the time that it took; 0 where no
 ///   time applies
 /// @param shards how many shards were unavailable
 /// @param outage the longest outage
 /// @param leaderless the longest time without a leader, in the rows that lost one
 /// @param failedRequests how many requests failed
-/// @param losses the number of rows with data loss
-/// @param lost the total data loss
+/// @param lossCount the number of rows with data loss
+/// @param dataLoss the total data loss
 record FaultDistribution(
         String target,
-        Samples detected,
+        Samples detectionTimes,
         Map<ServiceBack, Samples> serviceBack,
         Samples shards,
         Samples outage,
         Samples leaderless,
         Samples failedRequests,
-        long losses,
-        DataLoss lost) {
+        long lossCount,
+        DataLoss dataLoss) {
 
     static FaultDistribution of(FaultImpact row) {
         return new FaultDistribution(
@@ -71,14 +71,16 @@ record FaultDistribution(
         var target = all.getFirst().target;
         return new FaultDistribution(
                 all.stream().allMatch(it -> it.target.equals(target)) ? target : "",
-                merged(all, FaultDistribution::detected),
+                merged(all, FaultDistribution::detectionTimes),
                 back,
                 merged(all, FaultDistribution::shards),
                 merged(all, FaultDistribution::outage),
                 merged(all, FaultDistribution::leaderless),
                 merged(all, FaultDistribution::failedRequests),
-                all.stream().mapToLong(FaultDistribution::losses).sum(),
-                all.stream().map(FaultDistribution::lost).reduce(DataLoss.NONE, DataLoss::and));
+                all.stream().mapToLong(FaultDistribution::lossCount).sum(),
+                all.stream()
+                        .map(FaultDistribution::dataLoss)
+                        .reduce(DataLoss.NONE, DataLoss::plus));
     }
 
     static <T> Samples merged(List<T> all, Function<T, Measurement> part) {
@@ -93,8 +95,8 @@ record FaultDistribution(
     ImpactTable.Row row(Optional<Integer> fault, String kind, boolean hasRequests) {
         var worst = Collections.max(serviceBack.keySet());
         var notes = new ArrayList<String>();
-        if (!detected.isEmpty() && detected.count() < count()) {
-            notes.add("detected " + howOften(detected.count()));
+        if (!detectionTimes.isEmpty() && detectionTimes.count() < count()) {
+            notes.add("detected " + formatFrequency(detectionTimes.count()));
         }
         if (serviceBack.size() > 1) {
             notes.add(
@@ -102,40 +104,51 @@ record FaultDistribution(
                             .map(it ->
                                     Quantity.count(it.getValue().count())
                                             + " × "
-                                            + back(it.getKey()))
+                                            + describeServiceBack(it.getKey()))
                             .collect(Collectors.joining("; ", "service back: ", "")));
         }
-        if (losses > 0) {
-            notes.add("lost data %s: %s".formatted(howOften(losses), ImpactWording.loss(lost)));
+        if (lossCount > 0) {
+            notes.add(
+                    "lost data %s: %s"
+                            .formatted(
+                                    formatFrequency(lossCount),
+                                    ImpactWording.formatLoss(dataLoss)));
         }
         return new ImpactTable.Row(
                 ImpactWording.key(fault, kind),
                 ImpactWording.name(kind, target),
                 List.of(
-                        detected.isEmpty() ? "no" : spread(detected, ImpactWording::time),
-                        back(worst)
+                        detectionTimes.isEmpty()
+                                ? "no"
+                                : formatMedianAndMax(detectionTimes, ImpactWording::formatTime),
+                        describeServiceBack(worst)
                                 + (serviceBack.size() > 1
                                         ? " ("
                                                 + Quantity.count(serviceBack.get(worst).count())
                                                 + "×)"
                                         : ""),
-                        spread(shards, Quantity::count),
-                        outage.percentile(100) == 0 ? "" : spread(outage, ImpactWording::time),
-                        leaderless.isEmpty() ? "" : spread(leaderless, ImpactWording::time),
-                        hasRequests ? spread(failedRequests, Quantity::count) : ""),
+                        formatMedianAndMax(shards, Quantity::count),
+                        outage.percentile(100) == 0
+                                ? ""
+                                : formatMedianAndMax(outage, ImpactWording::formatTime),
+                        leaderless.isEmpty()
+                                ? ""
+                                : formatMedianAndMax(leaderless, ImpactWording::formatTime),
+                        hasRequests ? formatMedianAndMax(failedRequests, Quantity::count) : ""),
                 notes);
     }
 
-    private String howOften(long times) {
+    private String formatFrequency(long times) {
         return "%s of %s times".formatted(Quantity.count(times), Quantity.count(count()));
     }
 
-    private String back(ServiceBack how) {
-        return ImpactWording.back(how, spread(serviceBack.get(how), ImpactWording::time));
+    private String describeServiceBack(ServiceBack how) {
+        return ImpactWording.formatServiceBack(
+                how, formatMedianAndMax(serviceBack.get(how), ImpactWording::formatTime));
     }
 
     /// `median / maximum`, or one value if they read the same.
-    static String spread(Samples samples, LongFunction<String> words) {
+    static String formatMedianAndMax(Samples samples, LongFunction<String> words) {
         var median = words.apply(samples.percentile(50));
         var worst = words.apply(samples.percentile(100));
         return median.equals(worst) ? median : median + " / " + worst;
@@ -146,14 +159,14 @@ record FaultDistribution(
         serviceBack.forEach((how, after) -> back.with(Kind.name(how), json(after)));
         return named.with("target", target)
                 .with("count", count())
-                .with("detected", json(detected))
+                .with("detected", json(detectionTimes))
                 .with("serviceBack", back)
                 .with("shards", json(shards))
                 .with("longestOutage", json(outage))
                 .with("leaderless", json(leaderless))
                 .with("failedRequests", json(failedRequests))
-                .with("losses", losses)
-                .with("lost", lost);
+                .with("losses", lossCount)
+                .with("lost", dataLoss);
     }
 
     static JsonObject json(Samples samples) {

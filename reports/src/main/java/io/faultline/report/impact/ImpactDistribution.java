@@ -59,7 +59,8 @@ public final class ImpactDistribution {
                         .thenComparingLong(Worst::slo);
     }
 
-    private record Counts(long beyondSlo, long withLoss, long requests, long failedRequests) {}
+    private record Counts(
+            long runsExceedingSlo, long runsWithLoss, long requests, long failedRequests) {}
 
     private ImpactDistribution(
             SortedMap<Key, FaultDistribution> faults,
@@ -116,8 +117,8 @@ public final class ImpactDistribution {
                         FaultDistribution.merged(parts, it -> it.longestOutage),
                         Collections.max(parts.stream().map(it -> it.worst).toList(), Worst.ORDER),
                         new Counts(
-                                sum(parts, Counts::beyondSlo),
-                                sum(parts, Counts::withLoss),
+                                sum(parts, Counts::runsExceedingSlo),
+                                sum(parts, Counts::runsWithLoss),
                                 sum(parts, Counts::requests),
                                 sum(parts, Counts::failedRequests)));
     }
@@ -166,8 +167,8 @@ public final class ImpactDistribution {
                         : "the %s of %s with impact data"
                                 .formatted(Quantity.count(runs()), Quantity.count(allRuns, "run"));
         var availability =
-                FaultDistribution.spread(
-                        unavailability, parts -> ImpactWording.percent(1 - parts / BILLION));
+                FaultDistribution.formatMedianAndMax(
+                        unavailability, parts -> ImpactWording.formatPercent(1 - parts / BILLION));
         return Optional.of(
                 new ImpactTable(
                         rows,
@@ -176,30 +177,34 @@ public final class ImpactDistribution {
                                         .formatted(
                                                 scope,
                                                 availability,
-                                                outages(),
-                                                ImpactWording.requests(
+                                                describeOutages(),
+                                                ImpactWording.formatRequests(
                                                                 counts.failedRequests,
                                                                 counts.requests)
                                                         + (counts.requests > 0 ? " in total" : ""),
-                                                counts.withLoss == 0
+                                                counts.runsWithLoss == 0
                                                         ? "no data lost"
                                                         : "data lost in "
                                                                 + Quantity.count(
-                                                                        counts.withLoss, "run")))));
+                                                                        counts.runsWithLoss,
+                                                                        "run")))));
     }
 
-    private String outages() {
+    private String describeOutages() {
         if (worst.outage == 0) {
             return "no outage";
         }
-        var slo = "SLO " + ImpactWording.time(worst.slo);
+        var slo = "SLO " + ImpactWording.formatTime(worst.slo);
         return "longest outage %s (seed %s); %s"
                 .formatted(
-                        FaultDistribution.spread(longestOutage, ImpactWording::time),
+                        FaultDistribution.formatMedianAndMax(
+                                longestOutage, ImpactWording::formatTime),
                         worst.seed,
-                        counts.beyondSlo == 0
+                        counts.runsExceedingSlo == 0
                                 ? slo + " met"
-                                : slo + " exceeded in " + Quantity.count(counts.beyondSlo, "run"));
+                                : slo
+                                        + " exceeded in "
+                                        + Quantity.count(counts.runsExceedingSlo, "run"));
     }
 
     /// The field `impact` of `summary.json` and of a comparison; empty if no run recorded it.
@@ -225,8 +230,8 @@ public final class ImpactDistribution {
                         .with("longestOutage", FaultDistribution.json(longestOutage))
                         .with("worstSeedText", Long.toString(worst.seed))
                         .with("slo", worst.slo)
-                        .with("runsBeyondSlo", counts.beyondSlo)
-                        .with("runsWithDataLoss", counts.withLoss)
+                        .with("runsBeyondSlo", counts.runsExceedingSlo)
+                        .with("runsWithDataLoss", counts.runsWithLoss)
                         .with("requests", counts.requests)
                         .with("failedRequests", counts.failedRequests)
                         .with("faults", rows));

@@ -43,7 +43,7 @@ public final class ImpactReader {
         states = new ShardStates(course, attribution, outages);
         requests = new RequestImpactTracker(course, states, attribution, outages, slo);
         detections = new Detections(course, states, attribution);
-        new DataLossTracker(states, attribution).follow(course);
+        new DataLossTracker(states, attribution).subscribe(course);
     }
 
     private void finish() {
@@ -58,7 +58,7 @@ public final class ImpactReader {
     /// of others are left out: they are a `standstill`.
     public List<LongOutage> longOutages() {
         finish();
-        return outages.tooLong();
+        return outages.longOutages();
     }
 
     /// The impact; empty if the system has no shards.
@@ -68,11 +68,11 @@ public final class ImpactReader {
         }
         finish();
         var rows = new ArrayList<FaultImpact>();
-        for (var all : attribution.faults()) {
-            rows.add(Injection.row(all, targets.name(all.getFirst().fault, nodes(all))));
+        for (var all : attribution.injectionsByFault()) {
+            rows.add(Injection.summarise(all, targets.name(all.getFirst().fault, nodes(all))));
         }
         if (attribution.none.didHarm()) {
-            rows.add(Injection.row(List.of(attribution.none), ""));
+            rows.add(Injection.summarise(List.of(attribution.none), ""));
         }
         return Optional.of(
                 new Impact(
@@ -80,10 +80,10 @@ public final class ImpactReader {
                         slo,
                         outages.availability(states.all().size(), end),
                         outages.longest(),
-                        requests.all(),
+                        requests.totalRequests(),
                         requests.failed(),
                         leaderless,
-                        rows.stream().map(FaultImpact::lost).reduce(DataLoss.NONE, DataLoss::and),
+                        rows.stream().map(FaultImpact::lost).reduce(DataLoss.NONE, DataLoss::plus),
                         rows));
     }
 

@@ -24,10 +24,10 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
                     "No leader",
                     "Failed requests");
     private static final int WIDTH = 100;
-    private static final String BASE = "base: ";
-    private static final String NEW = "new:  ";
-    private static final String GAP = "  ";
-    private static final String NOTHING = "–";
+    private static final String BASE_LABEL = "base: ";
+    private static final String NEW_LABEL = "new:  ";
+    private static final String COLUMN_GAP = "  ";
+    private static final String EMPTY_CELL = "–";
 
     /// @param key identifies the fault in other results of the scenario
     /// @param fault what was injected, and what it hit
@@ -45,12 +45,12 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
             return new Row(key, fault, List.of("", serviceBack, "", "", "", failed), List.of());
         }
 
-        private Row of(String side) {
+        private Row withPrefix(String side) {
             return new Row(key, side + fault, cells, notes);
         }
 
         private String cell(int column) {
-            return cells.get(column).isEmpty() ? NOTHING : cells.get(column);
+            return cells.get(column).isEmpty() ? EMPTY_CELL : cells.get(column);
         }
     }
 
@@ -64,19 +64,19 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         var rows = new ArrayList<Row>();
         var unmatched = new ArrayList<>(other.rows);
         for (var row : base.rows) {
-            rows.add(row.of(BASE));
+            rows.add(row.withPrefix(BASE_LABEL));
             unmatched.stream()
                     .filter(it -> it.key.equals(row.key))
                     .findFirst()
                     .ifPresent(it -> {
                         unmatched.remove(it);
-                        rows.add(it.of(NEW));
+                        rows.add(it.withPrefix(NEW_LABEL));
                     });
         }
-        unmatched.forEach(it -> rows.add(it.of(NEW)));
+        unmatched.forEach(it -> rows.add(it.withPrefix(NEW_LABEL)));
         var totals = new ArrayList<String>();
-        base.totals.forEach(line -> totals.add(BASE + line));
-        other.totals.forEach(line -> totals.add(NEW + line));
+        base.totals.forEach(line -> totals.add(BASE_LABEL + line));
+        other.totals.forEach(line -> totals.add(NEW_LABEL + line));
         return new ImpactTable(rows, totals);
     }
 
@@ -94,11 +94,11 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         var shown = rows.size() <= most ? rows : rows.subList(0, most - 1);
         var columns = columns();
         var widths = new int[COLUMNS.size()];
-        int room = WIDTH - GAP.length();
+        int room = WIDTH - COLUMN_GAP.length();
         for (int i : columns) {
             int longest = shown.stream().mapToInt(row -> row.cell(i).length()).max().orElse(0);
             widths[i] = Math.max(COLUMNS.get(i).length(), longest);
-            room -= GAP.length() + widths[i];
+            room -= COLUMN_GAP.length() + widths[i];
         }
         int limit = room;
         int names =
@@ -112,24 +112,29 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         }
         for (var row : shown) {
             if (row.fault.length() > names) {
-                lines.add(GAP + row.fault);
+                lines.add(COLUMN_GAP + row.fault);
             }
             lines.add(line(row, names, columns, widths));
-            row.notes.forEach(note -> wrap(GAP + GAP, note, lines));
+            row.notes.forEach(note -> wrap(COLUMN_GAP + COLUMN_GAP, note, lines));
         }
         if (shown.size() < rows.size()) {
-            lines.add(GAP + "… and %s more in %s".formatted(rows.size() - shown.size(), elsewhere));
+            lines.add(
+                    COLUMN_GAP
+                            + "… and %s more in %s"
+                                    .formatted(rows.size() - shown.size(), elsewhere));
         }
-        totals.forEach(total -> wrap(GAP, total, lines));
+        totals.forEach(total -> wrap(COLUMN_GAP, total, lines));
         return lines;
     }
 
     /// A name that is too long for its column has a line of its own.
     private static String line(Row row, int names, int[] columns, int[] widths) {
         var name = row.fault.length() > names ? "" : row.fault;
-        var line = new StringBuilder(GAP).append(name).repeat(" ", names - name.length());
+        var line = new StringBuilder(COLUMN_GAP).append(name).repeat(" ", names - name.length());
         for (int i : columns) {
-            line.append(GAP).append(row.cell(i)).repeat(" ", widths[i] - row.cell(i).length());
+            line.append(COLUMN_GAP)
+                    .append(row.cell(i))
+                    .repeat(" ", widths[i] - row.cell(i).length());
         }
         return line.toString().stripTrailing();
     }
@@ -140,7 +145,7 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         while (rest.length() > WIDTH && rest.lastIndexOf("; ", WIDTH - 1) > 0) {
             int end = rest.lastIndexOf("; ", WIDTH - 1) + 1;
             lines.add(rest.substring(0, end));
-            rest = indent + GAP + rest.substring(end + 1);
+            rest = indent + COLUMN_GAP + rest.substring(end + 1);
         }
         lines.add(rest);
     }
@@ -150,17 +155,17 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         html.raw("<h2 id=\"impact\">Impact</h2>\n<div class=\"card impact\">");
         if (!rows.isEmpty()) {
             var columns = columns();
-            var table = html.table("", rows).text("Fault");
-            IntStream.of(columns).mapToObj(TITLES::get).forEach(table::numbers);
-            table.rows(row -> {
+            var table = html.table("", rows).textColumns("Fault");
+            IntStream.of(columns).mapToObj(TITLES::get).forEach(table::numberColumns);
+            table.writeRows(row -> {
                 html.write("<td><b>%s</b>", row.fault);
                 row.notes.forEach(note -> html.write("<small>%s</small>", note));
                 html.raw("</td>");
-                IntStream.of(columns).forEach(i -> html.number(TITLES.get(i), row.cell(i)));
+                IntStream.of(columns).forEach(i -> html.numberCell(TITLES.get(i), row.cell(i)));
             });
             html.raw("\n");
         }
-        totals.forEach(total -> html.element("p", Html.capital(total) + "."));
+        totals.forEach(total -> html.element("p", Html.capitalise(total) + "."));
         html.raw("</div>\n");
     }
 }

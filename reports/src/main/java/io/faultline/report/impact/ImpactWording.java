@@ -24,53 +24,54 @@ public final class ImpactWording {
         var totals =
                 "availability %s; %s%s; %s"
                         .formatted(
-                                percent(impact.availability()),
-                                longest(impact),
-                                requests(impact.failedRequests(), impact.requests()),
+                                formatPercent(impact.availability()),
+                                formatLongestOutage(impact),
+                                formatRequests(impact.failedRequests(), impact.requests()),
                                 impact.lost().isNone()
                                         ? "no data lost"
-                                        : "lost " + loss(impact.lost()));
+                                        : "lost " + formatLoss(impact.lost()));
         return new ImpactTable(
                 impact.faults().stream().map(fault -> row(fault, impact)).toList(),
                 List.of(totals));
     }
 
-    private static String longest(Impact impact) {
+    private static String formatLongestOutage(Impact impact) {
         return impact.longestOutage().isZero()
                 ? "no outage"
                 : "longest outage %s (SLO %s %s)"
                         .formatted(
-                                time(impact.longestOutage()),
-                                time(impact.slo()),
+                                formatTime(impact.longestOutage()),
+                                formatTime(impact.slo()),
                                 impact.exceedsSlo() ? "exceeded" : "met");
     }
 
-    static String requests(long failed, long all) {
+    static String formatRequests(long failed, long all) {
         return all == 0 ? "" : "; " + Quantity.count(failed, "request") + " failed";
     }
 
     private static ImpactTable.Row row(FaultImpact fault, Impact impact) {
         var name =
                 name(fault.kind(), fault.target())
-                        + fault.lasted().map(span -> " for " + time(span)).orElse("");
+                        + fault.lasted().map(span -> " for " + formatTime(span)).orElse("");
         boolean isOut = fault.shards() > 0;
         return new ImpactTable.Row(
                 key(fault.fault(), fault.kind()),
                 fault.times() > 1 ? Quantity.count(fault.times()) + " × " + name : name,
                 List.of(
-                        detected(fault),
+                        formatDetection(fault),
                         fault.fault().isPresent() && fault.timesEffective() == 0
                                 ? "no effect"
-                                : back(
+                                : formatServiceBack(
                                         fault.serviceBack(),
                                         fault.serviceBackAfter()
-                                                .map(ImpactWording::time)
+                                                .map(ImpactWording::formatTime)
                                                 .orElse("")),
                         Quantity.count(fault.shards()) + " of " + Quantity.count(impact.shards()),
                         isOut
-                                ? (fault.outages() > 1 ? "≤ " : "") + time(fault.longestOutage())
+                                ? (fault.outages() > 1 ? "≤ " : "")
+                                        + formatTime(fault.longestOutage())
                                 : "",
-                        fault.leaderless().map(ImpactWording::time).orElse(""),
+                        fault.leaderless().map(ImpactWording::formatTime).orElse(""),
                         impact.requests() == 0 ? "" : Quantity.count(fault.failedRequests())),
                 notes(fault));
     }
@@ -89,7 +90,7 @@ public final class ImpactWording {
                                     Quantity.count(fault.shardsDown() - fault.shards())));
         }
         if (!fault.lost().isNone()) {
-            notes.add("lost " + loss(fault.lost()));
+            notes.add("lost " + formatLoss(fault.lost()));
         }
         return notes;
     }
@@ -98,12 +99,12 @@ public final class ImpactWording {
         return target.isEmpty() ? kind : kind + " " + target;
     }
 
-    private static String detected(FaultImpact fault) {
+    private static String formatDetection(FaultImpact fault) {
         if (fault.timesDetected() == 0) {
             return fault.timesEffective() == 0 ? "" : "no";
         }
-        var first = time(fault.detectedMin().orElseThrow());
-        var last = time(fault.detectedMax().orElseThrow());
+        var first = formatTime(fault.detectedMin().orElseThrow());
+        var last = formatTime(fault.detectedMax().orElseThrow());
         return (first.equals(last) ? first : first + "–" + last)
                 + (fault.timesDetected() < fault.times()
                         ? " (" + Quantity.count(fault.timesDetected()) + "×)"
@@ -111,7 +112,7 @@ public final class ImpactWording {
     }
 
     /// @param after the formatted time until service returned
-    static String back(ServiceBack how, String after) {
+    static String formatServiceBack(ServiceBack how, String after) {
         return switch (how) {
             case UNINTERRUPTED -> "no outage";
             case RECOVERED -> "after " + after;
@@ -121,7 +122,7 @@ public final class ImpactWording {
         };
     }
 
-    static String loss(DataLoss lost) {
+    static String formatLoss(DataLoss lost) {
         var parts = new ArrayList<String>();
         if (lost.buckets() > 0) {
             parts.add(Quantity.count(lost.buckets(), "bucket"));
@@ -133,16 +134,16 @@ public final class ImpactWording {
             parts.add(Quantity.count(lost.acknowledged(), "acknowledged write"));
         }
         if (lost.writes().isPositive()) {
-            parts.add("up to " + time(lost.writes()) + " of writes");
+            parts.add("up to " + formatTime(lost.writes()) + " of writes");
         }
         if (lost.work().isPositive()) {
-            parts.add("up to " + time(lost.work()) + " of work");
+            parts.add("up to " + formatTime(lost.work()) + " of work");
         }
         return String.join(", ", parts);
     }
 
     /// Rounded down, so that only a run without any outage has 100 %.
-    static String percent(double fraction) {
+    static String formatPercent(double fraction) {
         return BigDecimal.valueOf(fraction)
                         .round(new MathContext(12))
                         .movePointRight(2)
@@ -152,12 +153,12 @@ public final class ImpactWording {
                 + " %";
     }
 
-    static String time(Duration span) {
-        return time(span.toNanos());
+    static String formatTime(Duration span) {
+        return formatTime(span.toNanos());
     }
 
     /// Three significant digits, and whole seconds from 100 s on.
-    static String time(long nanos) {
+    static String formatTime(long nanos) {
         long rounded = BigDecimal.valueOf(nanos).round(THREE_DIGITS).longValue();
         if (rounded >= 100 * SECOND) {
             return Math.round((double) nanos / SECOND) + "s";

@@ -29,7 +29,7 @@ final class Injection {
     final String kind;
     final long began;
     final List<PartitionId> targets;
-    final BitSet takenDown = new BitSet();
+    final BitSet shardsTakenDown = new BitSet();
     long ended = NOT_YET;
     long lastActive;
     boolean tookEffect;
@@ -37,38 +37,38 @@ final class Injection {
     int shardsDown;
     boolean repairAwaited;
     long failedRequests;
-    long leaderless;
-    DataLoss lost = DataLoss.NONE;
+    long leaderlessNanos;
+    DataLoss dataLoss = DataLoss.NONE;
 
-    private final BitSet targeted = new BitSet();
-    private final BitSet unavailable = new BitSet();
+    private final BitSet targetedShards = new BitSet();
+    private final BitSet unavailableShards = new BitSet();
     private final LongSummaryStatistics detections = new LongSummaryStatistics();
     private final TreeMap<Long, Period> periods = new TreeMap<>();
-    private long longest;
+    private long longestOutageNanos;
     private double shardNanos;
 
     /// A period in which at least one shard was unavailable.
     ///
-    /// @param lifted when the fault let a shard return within it, or [#NOT_YET]
-    record Period(long from, long to, ServiceBack end, long lifted) {
+    /// @param faultLiftedAt when the fault let a shard return within it, or [#NOT_YET]
+    record Period(long from, long to, ServiceBack serviceBack, long faultLiftedAt) {
 
         private static final Comparator<Period> WORST =
-                Comparator.comparing((Period it) -> it.end == ServiceBack.NEVER)
+                Comparator.comparing((Period it) -> it.serviceBack == ServiceBack.NEVER)
                         .thenComparingLong(it -> it.to - it.from)
-                        .thenComparing(Period::end);
+                        .thenComparing(Period::serviceBack);
 
         private Period join(Period other) {
             return new Period(
                     Math.min(from, other.from),
                     Math.max(to, other.to),
-                    end.compareTo(other.end) < 0 ? other.end : end,
-                    Math.max(lifted, other.lifted));
+                    serviceBack.compareTo(other.serviceBack) < 0 ? other.serviceBack : serviceBack,
+                    Math.max(faultLiftedAt, other.faultLiftedAt));
         }
 
-        private Optional<Duration> backAfter() {
-            return switch (end) {
+        private Optional<Duration> timeToRestore() {
+            return switch (serviceBack) {
                 case RECOVERED -> Optional.of(Duration.ofNanos(to - from));
-                case FAULT_ENDED -> Optional.of(Duration.ofNanos(Math.max(0, to - lifted)));
+                case FAULT_ENDED -> Optional.of(Duration.ofNanos(Math.max(0, to - faultLiftedAt)));
                 case UNINTERRUPTED, OVERLAPPED, NEVER -> Optional.empty();
             };
         }
@@ -80,25 +80,25 @@ final class Injection {
         this.began = began;
         this.targets = targets;
         lastActive = began;
-        targets.forEach(target -> targeted.set(target.rank()));
+        targets.forEach(target -> targetedShards.set(target.rank()));
     }
 
-    boolean isInForce() {
+    boolean isActive() {
         return ended == NOT_YET;
     }
 
     boolean targets(PartitionId shard) {
-        return targeted.get(shard.rank());
+        return targetedShards.get(shard.rank());
     }
 
-    void detectedAfter(long nanos) {
+    void recordDetection(long nanos) {
         detections.accept(nanos);
     }
 
     /// Charges it with an outage of a shard, or with its part of one.
-    void charge(PartitionId shard, Period outage) {
-        unavailable.set(shard.rank());
-        longest = Math.max(longest, outage.to - outage.from);
+    void chargeOutage(PartitionId shard, Period outage) {
+        unavailableShards.set(shard.rank());
+        longestOutageNanos = Math.max(longestOutageNanos, outage.to - outage.from);
         shardNanos += outage.to - outage.from;
         var joined = outage;
         for (var other = periods.floorEntry(joined.to);
@@ -110,11 +110,14 @@ final class Injection {
     }
 
     boolean didHarm() {
-        return !periods.isEmpty() || failedRequests > 0 || leaderless > 0 || !lost.isNone();
+        return !periods.isEmpty()
+                || failedRequests > 0
+                || leaderlessNanos > 0
+                || !dataLoss.isNone();
     }
 
-    private static Optional<Duration> lasted(List<Injection> all) {
-        return all.stream().anyMatch(Injection::isInForce)
+    private static Optional<Duration> duration(List<Injection> all) {
+        return all.stream().anyMatch(Injection::isActive)
                 ? Optional.empty()
                 : all.stream()
                         .map(it -> Duration.ofNanos(it.ended - it.began))
@@ -122,7 +125,7 @@ final class Injection {
     }
 
     /// Summarises all injections of one fault.
-    static FaultImpact row(List<Injection> all, String target) {
+    static FaultImpact summarise(List<Injection> all, String target) {
         var first = all.getFirst();
         var detections = new LongSummaryStatistics();
         all.forEach(it -> detections.combine(it.detections));
@@ -133,29 +136,30 @@ final class Injection {
                 periods.isEmpty()
                         ? new Period(0, 0, ServiceBack.UNINTERRUPTED, NOT_YET)
                         : Collections.max(periods, Period.WORST);
-        long leaderless = all.stream().mapToLong(it -> it.leaderless).max().orElseThrow();
+        long leaderless = all.stream().mapToLong(it -> it.leaderlessNanos).max().orElseThrow();
         return new FaultImpact(
                 Optional.of(first.fault).filter(number -> number != NO_FAULT),
                 first.kind,
                 target,
                 new SimTime(first.began),
-                lasted(all),
+                duration(all),
                 all.size(),
                 (int) all.stream().filter(it -> it.tookEffect).count(),
                 (int) all.stream().filter(it -> it.detections.getCount() > 0).count(),
                 detected.map(it -> Duration.ofNanos(it.getMin())),
                 detected.map(it -> Duration.ofNanos(it.getMax())),
-                worst.end,
-                worst.backAfter(),
-                worst.backAfter().map(_ -> new SimTime(worst.to)),
-                all.stream().mapToInt(it -> it.takenDown.cardinality()).max().orElseThrow(),
-                all.stream().mapToInt(it -> it.unavailable.cardinality()).max().orElseThrow(),
+                worst.serviceBack,
+                worst.timeToRestore(),
+                worst.timeToRestore().map(_ -> new SimTime(worst.to)),
+                all.stream().mapToInt(it -> it.shardsTakenDown.cardinality()).max().orElseThrow(),
+                all.stream().mapToInt(it -> it.unavailableShards.cardinality()).max().orElseThrow(),
                 periods.size(),
-                Duration.ofNanos(all.stream().mapToLong(it -> it.longest).max().orElseThrow()),
+                Duration.ofNanos(
+                        all.stream().mapToLong(it -> it.longestOutageNanos).max().orElseThrow()),
                 all.stream().mapToDouble(it -> it.shardNanos).sum() / NANOS_PER_SECOND,
                 all.stream().mapToLong(it -> it.failedRequests).sum(),
                 Optional.of(Duration.ofNanos(leaderless)).filter(Duration::isPositive),
-                all.stream().map(it -> it.lost).reduce(DataLoss.NONE, DataLoss::and),
+                all.stream().map(it -> it.dataLoss).reduce(DataLoss.NONE, DataLoss::plus),
                 all.stream().anyMatch(it -> it.repairAwaited));
     }
 }

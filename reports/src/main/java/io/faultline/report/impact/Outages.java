@@ -15,8 +15,8 @@ import java.util.List;
 final class Outages {
 
     private final long slo;
-    private final List<LongOutage> tooLong = new ArrayList<>();
-    private long lastOpened = NOT_YET;
+    private final List<LongOutage> longOutages = new ArrayList<>();
+    private long lastOutageStart = NOT_YET;
     private long longest;
     private double shardNanos;
 
@@ -27,33 +27,34 @@ final class Outages {
     /// A shard becomes unavailable. If its requests were already failing, that outage continues.
     void open(Shard shard, Trace.Entry at, Injection fault) {
         long now = at.time().nanos();
-        if (shard.outage != null && shard.outage.confirmed == NOT_YET) {
-            shard.outage.handOver(fault, now);
+        if (shard.outage != null && shard.outage.servingConfirmedAt == NOT_YET) {
+            shard.outage.transferBlame(fault, now);
         } else {
             replace(shard, new Downtime(now, at.index(), fault));
         }
-        lastOpened = now;
+        lastOutageStart = now;
         shard.isUnavailable = true;
-        shard.streak = 0;
+        shard.failureStreak = 0;
     }
 
     /// A shard is available again, or others serve its data.
     void close(Shard shard, long now) {
         shard.isUnavailable = false;
         shard.outage.to = now;
-        shard.outage.confirmed = now;
+        shard.outage.servingConfirmedAt = now;
     }
 
     /// Records an outage that shows only in hindsight.
     ///
     /// @param continues whether it prolongs the latest outage of the shard
-    Downtime add(Shard shard, long from, int entry, Injection fault, boolean continues) {
+    Downtime addRetroactively(
+            Shard shard, long from, int entry, Injection fault, boolean continues) {
         if (!continues) {
             long start = shard.outage == null ? from : Math.max(from, shard.outage.to);
             replace(shard, new Downtime(start, entry, fault));
         }
         shard.outage.isCertain = true;
-        shard.outage.isStandstill = false;
+        shard.outage.isRecoveryPause = false;
         return shard.outage;
     }
 
@@ -61,7 +62,7 @@ final class Outages {
     void finish(Shard shard, long end) {
         if (shard.isUnavailable) {
             shard.outage.to = end;
-            shard.outage.confirmed = NOT_YET;
+            shard.outage.servingConfirmedAt = NOT_YET;
         }
         replace(shard, null);
     }
@@ -72,12 +73,12 @@ final class Outages {
         if (over == null || over.isRefuted()) {
             return;
         }
-        over.charge(shard.id);
+        over.chargeFaults(shard.id);
         long length = over.to - over.from;
         longest = Math.max(longest, length);
         shardNanos += length;
-        if (length > slo && !over.isStandstill) {
-            tooLong.add(
+        if (length > slo && !over.isRecoveryPause) {
+            longOutages.add(
                     new LongOutage(
                             shard.id,
                             new SimTime(over.from),
@@ -88,8 +89,8 @@ final class Outages {
     }
 
     /// When a shard last became unavailable.
-    long lastOpened() {
-        return lastOpened;
+    long lastOutageStart() {
+        return lastOutageStart;
     }
 
     Duration longest() {
@@ -102,8 +103,8 @@ final class Outages {
     }
 
     /// In order of time, then of shards.
-    List<LongOutage> tooLong() {
-        return tooLong.stream()
+    List<LongOutage> longOutages() {
+        return longOutages.stream()
                 .sorted(Comparator.comparing(LongOutage::from).thenComparing(LongOutage::shard))
                 .toList();
     }

@@ -24,13 +24,13 @@ import java.time.Duration;
 final class RequestImpactTracker {
 
     /// Fewer bad requests in a row are bad luck, not an outage.
-    private static final int STREAK = 3;
+    private static final int MIN_OUTAGE_STREAK = 3;
 
     private final ShardStates states;
     private final Attribution attribution;
     private final Outages outages;
     private final long slo;
-    private long all;
+    private long totalRequests;
     private long failed;
     private long lastKeyServed = NOT_YET;
 
@@ -46,25 +46,26 @@ final class RequestImpactTracker {
         this.slo = slo.toNanos();
         if (course.has(RequestAnswered.class) || course.has(RequestFailed.class)) {
             course.on(RequestAnswered.class)
-                    .then((at, it) -> answered(at, it.partition(), it.latency()));
+                    .then((at, it) -> onResponse(at, it.partition(), it.latency()));
             course.on(RequestFailed.class).then((at, it) -> failed(at, it.partition(), it.after()));
         } else {
-            followOperations(course);
+            subscribeToOperations(course);
         }
-        followKeys(course);
+        subscribeToKeys(course);
     }
 
     /// Clients without a timeout have operations in place of requests.
-    private void followOperations(Course course) {
+    private void subscribeToOperations(Course course) {
         course.on(OperationCompleted.class)
-                .then((at, it) -> answered(at, it.partition(), it.latency()));
+                .then((at, it) -> onResponse(at, it.partition(), it.latency()));
         course.on(OperationLost.class).then((at, it) -> failed(at, it.partition(), Duration.ZERO));
         boolean areRetried = course.has(RetryAdmitted.class);
         course.on(OperationRejected.class)
                 .then((at, it) -> {
                     if (areRetried) {
                         states.of(it.partition())
-                                .ifPresent(shard -> unserved(shard, at, at.time().nanos(), 0));
+                                .ifPresent(
+                                        shard -> recordUnserved(shard, at, at.time().nanos(), 0));
                     } else {
                         failed(at, it.partition(), Duration.ZERO);
                     }
@@ -73,18 +74,18 @@ final class RequestImpactTracker {
 
     /// Replicated keys belong to no shard. If they are all that clients ask for, a shard that is
     /// down is an outage only if some of these requests fail meanwhile.
-    private void followKeys(Course course) {
+    private void subscribeToKeys(Course course) {
         boolean areAll = !course.has(OperationCompleted.class) && !course.has(OperationLost.class);
-        course.on(KeyWritten.class).then((at, _) -> keyServed(at, areAll));
-        course.on(KeyRead.class).then((at, _) -> keyServed(at, areAll));
-        course.on(WriteFailed.class).then((at, _) -> keyFailed(at));
-        course.on(ReadFailed.class).then((at, _) -> keyFailed(at));
+        course.on(KeyWritten.class).then((at, _) -> onKeyServed(at, areAll));
+        course.on(KeyRead.class).then((at, _) -> onKeyServed(at, areAll));
+        course.on(WriteFailed.class).then((at, _) -> onKeyFailed(at));
+        course.on(ReadFailed.class).then((at, _) -> onKeyFailed(at));
     }
 
-    private void keyServed(Trace.Entry at, boolean refutes) {
-        all++;
+    private void onKeyServed(Trace.Entry at, boolean refutes) {
+        totalRequests++;
         long now = at.time().nanos();
-        if (refutes && outages.lastOpened() >= lastKeyServed) {
+        if (refutes && outages.lastOutageStart() >= lastKeyServed) {
             states.all().stream()
                     .filter(shard -> shard.isUnavailable)
                     .forEach(shard -> shard.outage.isMasked = true);
@@ -92,23 +93,23 @@ final class RequestImpactTracker {
         lastKeyServed = now;
     }
 
-    private void keyFailed(Trace.Entry at) {
-        all++;
+    private void onKeyFailed(Trace.Entry at) {
+        totalRequests++;
         failed++;
-        var fault = attribution.latest(at.time().nanos());
+        var fault = attribution.latestFault(at.time().nanos());
         fault.failedRequests++;
         boolean isCounted = false;
         for (var shard : states.all()) {
             if (shard.isUnavailable) {
-                shard.outage.isKeyFailed = true;
+                shard.outage.hasKeyRequestFailed = true;
                 shard.outage.failedRequests += isCounted ? 0 : 1;
                 isCounted = true;
             }
         }
     }
 
-    private void answered(Trace.Entry at, PartitionId id, Duration latency) {
-        all++;
+    private void onResponse(Trace.Entry at, PartitionId id, Duration latency) {
+        totalRequests++;
         var shard = states.of(id).orElse(null);
         if (shard == null) {
             return;
@@ -116,33 +117,33 @@ final class RequestImpactTracker {
         long now = at.time().nanos();
         long asked = now - latency.toNanos();
         if (now - asked > slo) {
-            unserved(shard, at, asked, 0);
+            recordUnserved(shard, at, asked, 0);
             return;
         }
-        shard.streak = 0;
+        shard.failureStreak = 0;
         shard.lastServed = now;
         var outage = shard.outage;
         if (shard.isUnavailable) {
             outage.wasServed |= asked > outage.from;
-        } else if (outage != null && outage.confirmed == NOT_YET) {
-            outage.confirmed = now;
+        } else if (outage != null && outage.servingConfirmedAt == NOT_YET) {
+            outage.servingConfirmedAt = now;
         }
     }
 
     private void failed(Trace.Entry at, PartitionId id, Duration after) {
-        all++;
+        totalRequests++;
         failed++;
         long asked = at.time().nanos() - after.toNanos();
-        states.of(id).ifPresent(shard -> unserved(shard, at, asked, 1).failedRequests++);
+        states.of(id).ifPresent(shard -> recordUnserved(shard, at, asked, 1).failedRequests++);
     }
 
     /// A request has failed, or was late.
     ///
     /// @param failures 1 if it failed, else 0
     /// @return the fault that is charged with it
-    private Injection unserved(Shard shard, Trace.Entry at, long asked, int failures) {
+    private Injection recordUnserved(Shard shard, Trace.Entry at, long asked, int failures) {
         var outage = shard.outage;
-        boolean isOngoing = outage != null && outage.confirmed == NOT_YET;
+        boolean isOngoing = outage != null && outage.servingConfirmedAt == NOT_YET;
         if (shard.isUnavailable || isOngoing || outage != null && asked <= outage.to) {
             outage.failedRequests += failures;
             if (!shard.isUnavailable && isOngoing) {
@@ -150,41 +151,43 @@ final class RequestImpactTracker {
             }
             return outage.fault();
         }
-        var fault = states.charged(shard, at.time().nanos());
-        if (!fault.isInForce()) {
+        var fault = states.responsibleFault(shard, at.time().nanos());
+        if (!fault.isActive()) {
             fault.lastActive = at.time().nanos(); // its aftermath continues
         }
-        if (!shard.gaveAllAway && shard.down == null) {
-            lengthenStreak(shard, at, asked, failures, fault);
+        if (!shard.hasReleasedAllData && shard.downCause == null) {
+            extendStreak(shard, at, asked, failures, fault);
         }
         return fault;
     }
 
-    private void lengthenStreak(
+    private void extendStreak(
             Shard shard, Trace.Entry at, long asked, int failures, Injection fault) {
-        if (shard.streak++ == 0) {
+        if (shard.failureStreak++ == 0) {
             shard.streakFrom = asked;
             shard.streakEntry = at.index();
             shard.streakFailures = 0;
         }
         shard.streakFrom = Math.min(shard.streakFrom, asked);
         shard.streakFailures += failures;
-        if (shard.streak == STREAK) {
+        if (shard.failureStreak == MIN_OUTAGE_STREAK) {
             var before = shard.outage;
             boolean continues =
                     before != null
                             && shard.lastServed < before.to
                             && shard.streakFrom - before.to <= slo;
-            var outage = outages.add(shard, shard.streakFrom, shard.streakEntry, fault, continues);
+            var outage =
+                    outages.addRetroactively(
+                            shard, shard.streakFrom, shard.streakEntry, fault, continues);
             outage.to = Math.max(outage.to, asked);
-            outage.confirmed = NOT_YET;
+            outage.servingConfirmedAt = NOT_YET;
             outage.failedRequests += shard.streakFailures;
-            shard.streak = 0;
+            shard.failureStreak = 0;
         }
     }
 
-    long all() {
-        return all;
+    long totalRequests() {
+        return totalRequests;
     }
 
     long failed() {

@@ -14,9 +14,9 @@ final class Shard {
     final NodeId node;
 
     /// The number of entities that it owns or, with buckets, of buckets whose newest owner it is.
-    long owned;
+    long ownedCount;
 
-    boolean gaveAllAway;
+    boolean hasReleasedAllData;
     int unservedBuckets;
     int missingEntities;
     boolean isRefusing;
@@ -25,7 +25,7 @@ final class Shard {
     boolean isDeclaredFailed;
 
     /// Why its node is unavailable; null while the node is up.
-    DownCause down;
+    DownCause downCause;
 
     long downSince = NOT_YET;
     boolean isDetected;
@@ -39,7 +39,7 @@ final class Shard {
     boolean isUnavailable;
 
     /// How many requests in a row have failed or were late while it seemed available.
-    int streak;
+    int failureStreak;
 
     long lastServed = NOT_YET;
     long streakFrom;
@@ -51,19 +51,19 @@ final class Shard {
         this.node = node;
     }
 
-    void own(long more) {
-        owned += more;
-        gaveAllAway = owned <= 0;
+    void adjustOwnedCount(long more) {
+        ownedCount += more;
+        hasReleasedAllData = ownedCount <= 0;
     }
 
     /// Whether some of its data cannot be served, for a reason of its own.
     boolean isImpaired() {
-        return down != null || unservedBuckets > 0 || isStopped();
+        return downCause != null || unservedBuckets > 0 || isStopped();
     }
 
     /// Whether no client can be served, wherever it is.
     boolean isCertainlyImpaired() {
-        return down == DownCause.CUT_OFF ? isStopped() : isImpaired();
+        return downCause == DownCause.CUT_OFF ? isStopped() : isImpaired();
     }
 
     private boolean isStopped() {

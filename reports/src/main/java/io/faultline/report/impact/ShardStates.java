@@ -46,11 +46,12 @@ final class ShardStates {
     private final Outages outages;
     private final Buckets buckets;
     private final List<Shard> shards = new ArrayList<>(); // by rank
-    private final Map<NodeId, List<Shard>> hosted = new HashMap<>(); // never iterated
-    private final Map<Integer, Holding> holdings = new HashMap<>(); // by bucket; never iterated
+    private final Map<NodeId, List<Shard>> shardsByNode = new HashMap<>(); // never iterated
+    private final Map<Integer, Holding> bucketOwnership =
+            new HashMap<>(); // by bucket; never iterated
     private final BitSet changedShards = new BitSet();
     private final BitSet changedBuckets = new BitSet();
-    private final List<Injection> arriving = new ArrayList<>();
+    private final List<Injection> newlyActiveFaults = new ArrayList<>();
     private Trace.Entry firstChange;
     private boolean arePaused;
     private Shard recovering;
@@ -59,7 +60,7 @@ final class ShardStates {
     private static final class Holding {
         Shard owner;
         Shard formerOwner;
-        Shard shortOf;
+        Shard failingOwner;
         long epoch;
     }
 
@@ -68,26 +69,27 @@ final class ShardStates {
         this.attribution = attribution;
         this.outages = outages;
         buckets = course.buckets();
-        course.on(PartitionPlaced.class).then((_, it) -> place(it));
-        followNodes();
-        followData();
-        followRecoveries();
+        course.on(PartitionPlaced.class).then((_, it) -> onShardPlaced(it));
+        subscribeToNodes();
+        subscribeToData();
+        subscribeToRecoveries();
     }
 
-    private void place(PartitionPlaced placed) {
+    private void onShardPlaced(PartitionPlaced placed) {
         var shard = new Shard(placed.partition(), placed.node());
-        shard.owned = course.has(BucketPlaced.class) ? 0 : placed.entities();
+        shard.ownedCount = course.has(BucketPlaced.class) ? 0 : placed.entities();
         shards.add(shard);
-        hosted.computeIfAbsent(placed.node(), _ -> new ArrayList<>()).add(shard);
+        shardsByNode.computeIfAbsent(placed.node(), _ -> new ArrayList<>()).add(shard);
     }
 
-    private void followNodes() {
+    private void subscribeToNodes() {
         course.on(PartitionDown.class)
-                .then((at, it) -> change(at, it.partition(), shard -> down(shard, at, it.cause())));
+                .then((at, it) ->
+                        change(at, it.partition(), shard -> onShardDown(shard, at, it.cause())));
         course.on(PartitionUp.class)
-                .then((at, it) -> change(at, it.partition(), shard -> up(shard, at)));
+                .then((at, it) -> change(at, it.partition(), shard -> onShardUp(shard, at)));
         course.on(NodeCrashed.class)
-                .then((at, it) -> change(at, it.node(), shard -> crash(shard, at)));
+                .then((at, it) -> change(at, it.node(), shard -> onCrash(shard, at)));
         course.on(FaultHealed.class)
                 .then((at, it) ->
                         attribution
@@ -110,20 +112,21 @@ final class ShardStates {
                 .then((at, it) -> change(at, it.node(), shard -> shard.isRefusing = false));
     }
 
-    private void followData() {
+    private void subscribeToData() {
         if (course.has(BucketPlaced.class)) {
-            course.on(BucketPlaced.class).then((at, it) -> take(at, it.bucket(), it.owner(), 1));
+            course.on(BucketPlaced.class)
+                    .then((at, it) -> onBucketTaken(at, it.bucket(), it.owner(), 1));
             course.on(BucketTaken.class)
-                    .then((at, it) -> take(at, it.bucket(), it.partition(), it.epoch()));
+                    .then((at, it) -> onBucketTaken(at, it.bucket(), it.partition(), it.epoch()));
             buckets.onChange((at, bucket) -> {
                 changedBuckets.set(bucket);
-                settleAfter(at);
+                scheduleSettle(at);
             });
         } else {
             course.on(EntitiesMoved.class)
                     .then((at, it) -> {
-                        change(at, it.from(), shard -> shard.own(-it.entities()));
-                        change(at, it.to(), shard -> shard.own(it.entities()));
+                        change(at, it.from(), shard -> shard.adjustOwnedCount(-it.entities()));
+                        change(at, it.to(), shard -> shard.adjustOwnedCount(it.entities()));
                     });
         }
         course.on(EntitiesRestored.class)
@@ -132,137 +135,139 @@ final class ShardStates {
         course.on(CheckpointBegun.class)
                 .then((_, it) -> of(it.partition()).ifPresent(one -> one.hasCheckpoints = true));
         course.on(StateRestored.class)
-                .then((at, it) -> change(at, it.partition(), shard -> restored(shard, at, it)));
+                .then((at, it) ->
+                        change(at, it.partition(), shard -> onStateRestored(shard, at, it)));
     }
 
-    private void followRecoveries() {
+    private void subscribeToRecoveries() {
         course.on(LockGranted.class).then((_, it) -> recovering = of(it.partition()).orElse(null));
         course.on(PhaseEntered.class).then((_, it) -> recovering = of(it.partition()).orElse(null));
-        course.on(Paused.class).then((at, _) -> pause(at, true));
-        course.on(Resumed.class).then((at, _) -> pause(at, false));
+        course.on(Paused.class).then((at, _) -> setPaused(at, true));
+        course.on(Resumed.class).then((at, _) -> setPaused(at, false));
         // A new controller does not inherit the pause of its predecessor.
-        course.on(MandateTaken.class).then((at, _) -> pause(at, false));
+        course.on(MandateTaken.class).then((at, _) -> setPaused(at, false));
     }
 
-    private void pause(Trace.Entry at, boolean isPause) {
+    private void setPaused(Trace.Entry at, boolean isPause) {
         if (arePaused != isPause) {
             arePaused = isPause;
             changeAll(at);
         }
     }
 
-    private void down(Shard shard, Trace.Entry at, DownCause cause) {
-        if (shard.down != null) {
+    private void onShardDown(Shard shard, Trace.Entry at, DownCause cause) {
+        if (shard.downCause != null) {
             return;
         }
         long now = at.time().nanos();
-        var direct = attribution.cause(at).filter(Injection::isInForce);
-        direct.ifPresent(fault -> arrive(fault, now));
-        hold(shard, direct.orElseGet(() -> charged(shard, now)), now);
-        shard.down = cause;
+        var direct = attribution.cause(at).filter(Injection::isActive);
+        direct.ifPresent(fault -> onFaultTakesShardDown(fault, now));
+        assignBlame(shard, direct.orElseGet(() -> responsibleFault(shard, now)), now);
+        shard.downCause = cause;
         shard.downSince = now;
         shard.isDetected = false;
     }
 
-    private void arrive(Injection fault, long now) {
+    private void onFaultTakesShardDown(Injection fault, long now) {
         fault.lastActive = now;
         if (!fault.takesShardsDown && fault.began == now) {
-            arriving.add(fault);
+            newlyActiveFaults.add(fault);
         }
         fault.takesShardsDown = true;
     }
 
-    private void crash(Shard shard, Trace.Entry at) {
+    private void onCrash(Shard shard, Trace.Entry at) {
         shard.isRefusing = false;
         shard.isRestoring = shard.hasCheckpoints;
-        if (shard.down == null) {
+        if (shard.downCause == null) {
             return;
         }
         long now = at.time().nanos();
         attribution
                 .cause(at)
-                .filter(Injection::isInForce)
+                .filter(Injection::isActive)
                 .ifPresent(fault -> {
-                    arrive(fault, now);
-                    if (shard.down == DownCause.PAUSED) {
-                        hold(shard, fault, now);
+                    onFaultTakesShardDown(fault, now);
+                    if (shard.downCause == DownCause.PAUSED) {
+                        assignBlame(shard, fault, now);
                     }
                 });
-        shard.down = DownCause.CRASHED;
+        shard.downCause = DownCause.CRASHED;
     }
 
     /// Makes a fault responsible for a shard's being down from now on.
-    private static void hold(Shard shard, Injection fault, long now) {
-        if (shard.down != null) {
+    private static void assignBlame(Shard shard, Injection fault, long now) {
+        if (shard.downCause != null) {
             shard.fault.shardsDown--;
         }
         shard.fault = fault;
         fault.shardsDown++;
-        fault.takenDown.set(shard.id.rank());
+        fault.shardsTakenDown.set(shard.id.rank());
         if (shard.isUnavailable) {
-            shard.outage.handOver(fault, now);
+            shard.outage.transferBlame(fault, now);
         }
     }
 
-    private void up(Shard shard, Trace.Entry at) {
-        if (shard.down == null) {
+    private void onShardUp(Shard shard, Trace.Entry at) {
+        if (shard.downCause == null) {
             return;
         }
         long now = at.time().nanos();
-        shard.down = null;
+        shard.downCause = null;
         shard.fault.shardsDown--;
         shard.fault.lastActive = now;
         if (attribution.cause(at).isPresent()) {
             shard.fault.repairAwaited |= shard.isDeclaredFailed;
             if (shard.isUnavailable) {
-                shard.outage.lifted = now;
+                shard.outage.faultLiftedAt = now;
             }
         }
     }
 
     /// A shard that returns to a checkpoint without a crash is seen to have stalled only now.
-    private void restored(Shard shard, Trace.Entry at, StateRestored state) {
+    private void onStateRestored(Shard shard, Trace.Entry at, StateRestored state) {
         shard.isRestoring = false;
-        if (!shard.isUnavailable && !shard.gaveAllAway && state.after().isPositive()) {
+        if (!shard.isUnavailable && !shard.hasReleasedAllData && state.after().isPositive()) {
             long now = at.time().nanos();
             long from = now - state.after().toNanos();
             boolean continues = shard.outage != null && shard.outage.to >= from;
-            outages.add(shard, from, at.index(), charged(shard, now), continues);
+            outages.addRetroactively(
+                    shard, from, at.index(), responsibleFault(shard, now), continues);
             outages.close(shard, now);
         }
     }
 
-    private void take(Trace.Entry at, int bucket, PartitionId by, long epoch) {
-        var holding = holdings.computeIfAbsent(bucket, _ -> new Holding());
+    private void onBucketTaken(Trace.Entry at, int bucket, PartitionId by, long epoch) {
+        var holding = bucketOwnership.computeIfAbsent(bucket, _ -> new Holding());
         holding.formerOwner = holding.owner;
         if (epoch >= holding.epoch) {
             holding.epoch = epoch;
             if (holding.owner != null) {
-                change(at, holding.owner.id, shard -> shard.own(-1));
+                change(at, holding.owner.id, shard -> shard.adjustOwnedCount(-1));
             }
             holding.owner = of(by).orElse(null);
-            change(at, by, shard -> shard.own(1));
+            change(at, by, shard -> shard.adjustOwnedCount(1));
         }
     }
 
     private void change(Trace.Entry at, NodeId node, Consumer<Shard> change) {
-        on(node).forEach(shard -> change(at, shard.id, change));
+        shardsOn(node).forEach(shard -> change(at, shard.id, change));
     }
 
     private void change(Trace.Entry at, PartitionId id, Consumer<Shard> change) {
         of(id).ifPresent(shard -> {
             change.accept(shard);
             changedShards.set(id.rank());
-            settleAfter(at);
+            scheduleSettle(at);
         });
     }
 
     private void changeAll(Trace.Entry at) {
         changedShards.set(0, shards.size());
-        settleAfter(at);
+        scheduleSettle(at);
     }
 
-    private void settleAfter(Trace.Entry at) {
+    private void scheduleSettle(Trace.Entry at) {
         if (firstChange == null) {
             firstChange = at;
             course.afterwards(this::settle);
@@ -271,8 +276,8 @@ final class ShardStates {
 
     private void settle() {
         long now = firstChange.time().nanos();
-        arriving.forEach(fault -> supersede(fault, now));
-        arriving.clear();
+        newlyActiveFaults.forEach(fault -> supersede(fault, now));
+        newlyActiveFaults.clear();
         changedBuckets.stream().forEach(this::settleBucket);
         changedBuckets.clear();
         changedShards.stream().forEach(rank -> settle(shards.get(rank), now));
@@ -285,73 +290,78 @@ final class ShardStates {
     private void supersede(Injection fault, long now) {
         for (var target : fault.targets) {
             of(target)
-                    .filter(shard -> shard.down != null && shard.downSince > shard.fault.began)
-                    .ifPresent(shard -> hold(shard, fault, now));
+                    .filter(shard -> shard.downCause != null && shard.downSince > shard.fault.began)
+                    .ifPresent(shard -> assignBlame(shard, fault, now));
         }
     }
 
     private void settleBucket(int bucket) {
-        var holding = holdings.get(bucket);
-        if (holding.shortOf != null) {
-            holding.shortOf.unservedBuckets--;
-            changedShards.set(holding.shortOf.id.rank());
+        var holding = bucketOwnership.get(bucket);
+        if (holding.failingOwner != null) {
+            holding.failingOwner.unservedBuckets--;
+            changedShards.set(holding.failingOwner.id.rank());
         }
-        holding.shortOf = buckets.isServed(bucket) ? null : holding.owner;
-        if (holding.shortOf != null) {
-            holding.shortOf.unservedBuckets++;
-            changedShards.set(holding.shortOf.id.rank());
+        holding.failingOwner = buckets.isServed(bucket) ? null : holding.owner;
+        if (holding.failingOwner != null) {
+            holding.failingOwner.unservedBuckets++;
+            changedShards.set(holding.failingOwner.id.rank());
         }
     }
 
     private void settle(Shard shard, long now) {
-        if (shard.down != null && !shard.fault.isInForce()) {
-            attribution.successor(shard.id).ifPresent(fault -> hold(shard, fault, now));
+        if (shard.downCause != null && !shard.fault.isActive()) {
+            attribution
+                    .succeedingFault(shard.id)
+                    .ifPresent(fault -> assignBlame(shard, fault, now));
         }
-        boolean isUnavailable = !shard.gaveAllAway && (arePaused || shard.isImpaired());
+        boolean isUnavailable = !shard.hasReleasedAllData && (arePaused || shard.isImpaired());
         if (isUnavailable) {
             if (!shard.isUnavailable) {
-                outages.open(shard, firstChange, origin(shard, now));
+                outages.open(shard, firstChange, originatingFault(shard, now));
             }
             shard.outage.isCertain |= shard.isCertainlyImpaired();
-            shard.outage.isStandstill &= !shard.isImpaired();
+            shard.outage.isRecoveryPause &= !shard.isImpaired();
         } else if (shard.isUnavailable) {
             outages.close(shard, now);
-        } else if (shard.gaveAllAway
+        } else if (shard.hasReleasedAllData
                 && shard.outage != null
-                && shard.outage.confirmed == Injection.NOT_YET) {
+                && shard.outage.servingConfirmedAt == Injection.NOT_YET) {
             outages.close(shard, now);
         }
     }
 
     /// A healthy shard that is paused, or hands a bucket back, suffers from another's recovery.
-    private Injection origin(Shard shard, long now) {
-        boolean isBystander = shard.down == null && !shard.isRefusing && !shard.isDeclaredFailed;
+    private Injection originatingFault(Shard shard, long now) {
+        boolean isBystander =
+                shard.downCause == null && !shard.isRefusing && !shard.isDeclaredFailed;
         return isBystander && recovering != null && recovering.isDeclaredFailed
-                ? charged(recovering, now)
-                : charged(shard, now);
+                ? responsibleFault(recovering, now)
+                : responsibleFault(shard, now);
     }
 
     /// The fault that is charged with harm to a shard at this time.
-    Injection charged(Shard shard, long now) {
-        if (shard.down != null) {
+    Injection responsibleFault(Shard shard, long now) {
+        if (shard.downCause != null) {
             return shard.fault;
         }
         if (shard.isUnavailable) {
             return shard.outage.fault();
         }
-        return shard.fault != null && (shard.isDeclaredFailed || shard.gaveAllAway)
+        return shard.fault != null && (shard.isDeclaredFailed || shard.hasReleasedAllData)
                 ? shard.fault
-                : attribution.suspect(shard.id, now);
+                : attribution.likelyCause(shard.id, now);
     }
 
     /// The fault that is charged with harm to a node at this time.
-    Injection charged(NodeId node, long now) {
-        return on(node).isEmpty() ? attribution.latest(now) : charged(on(node).getFirst(), now);
+    Injection responsibleFault(NodeId node, long now) {
+        return shardsOn(node).isEmpty()
+                ? attribution.latestFault(now)
+                : responsibleFault(shardsOn(node).getFirst(), now);
     }
 
     /// The shard that owned a bucket before it was last taken.
     Optional<Shard> formerOwner(int bucket) {
-        return Optional.ofNullable(holdings.get(bucket)).map(holding -> holding.formerOwner);
+        return Optional.ofNullable(bucketOwnership.get(bucket)).map(holding -> holding.formerOwner);
     }
 
     /// Empty in a trace of a part of the system, which places no shards.
@@ -359,8 +369,8 @@ final class ShardStates {
         return id.rank() < shards.size() ? Optional.of(shards.get(id.rank())) : Optional.empty();
     }
 
-    List<Shard> on(NodeId node) {
-        return hosted.getOrDefault(node, List.of());
+    List<Shard> shardsOn(NodeId node) {
+        return shardsByNode.getOrDefault(node, List.of());
     }
 
     List<Shard> all() {

@@ -14,34 +14,34 @@ import java.util.function.Supplier;
 /// report (held or inconclusive) if there are none.
 public final class Breaches {
 
-    private final List<Violation> found = new ArrayList<>();
-    private Supplier<List<Violation>> whole = List::of;
-    private Answer answer = Answer.HELD;
-    private String finding;
+    private final List<Violation> violations = new ArrayList<>();
+    private Supplier<List<Violation>> finalCheck = List::of;
+    private Answer defaultResult = Answer.HELD;
+    private String explanation;
     private Optional<Anomaly> anomaly = Optional.empty();
 
     /// Records that an entry violates the invariant.
     ///
     /// @param sentence what is wrong, without a full stop, with `%s` for each of the parts
     void add(Trace.Entry entry, String sentence, Object... parts) {
-        found.add(new Violation(entry, sentence.formatted(parts)));
+        violations.add(new Violation(entry, sentence.formatted(parts)));
     }
 
     /// Registers a check that runs only after the whole trace has been read.
-    void inWhole(Supplier<List<Violation>> whole) {
-        this.whole = whole;
+    void checkAtEnd(Supplier<List<Violation>> whole) {
+        this.finalCheck = whole;
     }
 
     /// Sets the result to report if there is no violation.
     ///
     /// @param answer held or inconclusive
-    void orElse(Answer answer, String finding) {
-        this.answer = answer;
-        this.finding = finding;
+    void setDefaultResult(Answer answer, String finding) {
+        this.defaultResult = answer;
+        this.explanation = finding;
     }
 
     /// Records the client history anomaly behind the first violation.
-    void beginWith(Anomaly first) {
+    void recordFirstAnomaly(Anomaly first) {
         anomaly = Optional.of(first);
     }
 
@@ -50,22 +50,22 @@ public final class Breaches {
     }
 
     /// The violations, in trace order.
-    List<Violation> found() {
-        found.addAll(whole.get());
-        whole = List::of;
-        found.sort(Comparator.comparingInt(Violation::entry));
-        return found;
+    List<Violation> violations() {
+        violations.addAll(finalCheck.get());
+        finalCheck = List::of;
+        violations.sort(Comparator.comparingInt(Violation::entry));
+        return violations;
     }
 
     /// The result if there is no violation.
-    Answer answer() {
-        return answer;
+    Answer defaultResult() {
+        return defaultResult;
     }
 
     /// The explanation of that result.
     ///
     /// @param usual the default explanation
-    String finding(String usual) {
-        return finding == null ? usual : finding;
+    String explanation(String usual) {
+        return explanation == null ? usual : explanation;
     }
 }

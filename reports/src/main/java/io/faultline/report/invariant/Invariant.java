@@ -64,7 +64,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
         var breaches = new Breaches();
         watch(course, rules, breaches);
         course.read();
-        return breaches.found();
+        return breaches.violations();
     }
 
     /// Checks a run, and says so in one sentence.
@@ -80,9 +80,9 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
             var breaches = mandates.breaches(this);
             return new Judgement(
                     CheckKind.INVARIANT.of(key()),
-                    breaches.answer() == Answer.HELD ? Concern.SAFETY : Concern.COVERAGE,
-                    breaches.answer(),
-                    breaches.finding("checked " + Quantity.count(trace.size(), "observation")));
+                    breaches.defaultResult() == Answer.HELD ? Concern.SAFETY : Concern.COVERAGE,
+                    breaches.defaultResult(),
+                    breaches.explanation("checked " + Quantity.count(trace.size(), "observation")));
         }
         return withAnomaly(
                 new Judgement(

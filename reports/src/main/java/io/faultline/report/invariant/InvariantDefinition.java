@@ -12,16 +12,18 @@ import java.util.function.BiConsumer;
 /// when it applies, and how severe a violation is. A *law* must hold in every run, or the model has
 /// a bug; a *promise* is a guarantee that the simulated system may violate.
 ///
-/// @param kind the kind of observation without which the invariant cannot be violated, if any
-/// @param harm the severity of a violation for users; empty for a law
-/// @param isOfTruth whether it depends only on the ground truth, not on a controller's view
-/// @param isImplied whether it is checked in every run, not only if the scenario names it
+/// @param requiredObservation the kind of observation without which the invariant cannot be
+///   violated, if any
+/// @param severity the severity of a violation for users; empty for a law
+/// @param usesOnlyGroundTruth whether it depends only on the ground truth, not on a controller's
+///   view
+/// @param isAlwaysChecked whether it is checked in every run, not only if the scenario names it
 record InvariantDefinition(
         Watcher watcher,
-        Optional<Class<?>> kind,
-        Optional<Severity> harm,
-        boolean isOfTruth,
-        boolean isImplied) {
+        Optional<Class<?>> requiredObservation,
+        Optional<Severity> severity,
+        boolean usesOnlyGroundTruth,
+        boolean isAlwaysChecked) {
 
     /// Subscribes to a trace replay and reports violations.
     @FunctionalInterface
@@ -48,20 +50,22 @@ record InvariantDefinition(
     }
 
     /// A check of client histories, which applies only if a scenario names it.
-    static InvariantDefinition clients(HistoryCheck check) {
-        return promise(Severity.DATA, history(check)).ofTruth().ifNamed();
+    static InvariantDefinition ofClientHistory(HistoryCheck check) {
+        return promise(Severity.DATA, historyWatcher(check)).onGroundTruth().onlyIfNamed();
     }
 
     /// Applies a check of client histories once the whole run has been read.
-    private static Watcher history(HistoryCheck check) {
+    private static Watcher historyWatcher(HistoryCheck check) {
         return (course, _, breaches) ->
-                breaches.inWhole(() -> {
+                breaches.checkAtEnd(() -> {
                     var trace = course.trace();
                     var outcome = check.check(course.clientHistory());
-                    breaches.orElse(
+                    breaches.setDefaultResult(
                             outcome.isConclusive() ? Answer.HELD : Answer.INCONCLUSIVE,
                             outcome.finding());
-                    outcome.anomalies().stream().findFirst().ifPresent(breaches::beginWith);
+                    outcome.anomalies().stream()
+                            .findFirst()
+                            .ifPresent(breaches::recordFirstAnomaly);
                     return outcome.anomalies().stream()
                             .map(it -> new Violation(trace.get(it.entry()), it.sentence()))
                             .toList();
@@ -69,15 +73,18 @@ record InvariantDefinition(
     }
 
     /// Skips the check in runs without observations of the given kind.
-    InvariantDefinition of(Class<?> kind) {
-        return new InvariantDefinition(watcher, Optional.of(kind), harm, isOfTruth, isImplied);
+    InvariantDefinition requiring(Class<?> kind) {
+        return new InvariantDefinition(
+                watcher, Optional.of(kind), severity, usesOnlyGroundTruth, isAlwaysChecked);
     }
 
-    InvariantDefinition ofTruth() {
-        return new InvariantDefinition(watcher, kind, harm, true, isImplied);
+    InvariantDefinition onGroundTruth() {
+        return new InvariantDefinition(
+                watcher, requiredObservation, severity, true, isAlwaysChecked);
     }
 
-    InvariantDefinition ifNamed() {
-        return new InvariantDefinition(watcher, kind, harm, isOfTruth, false);
+    InvariantDefinition onlyIfNamed() {
+        return new InvariantDefinition(
+                watcher, requiredObservation, severity, usesOnlyGroundTruth, false);
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.report.invariant;
 
-import static io.faultline.report.invariant.InvariantDefinition.clients;
 import static io.faultline.report.invariant.InvariantDefinition.law;
+import static io.faultline.report.invariant.InvariantDefinition.ofClientHistory;
 import static io.faultline.report.invariant.InvariantDefinition.promise;
 
 import io.faultline.kernel.Observation;
@@ -94,7 +94,7 @@ public enum Invariants implements Invariant {
     NO_OPERATION_WHILE_PAUSED(
             "no operation is accepted between quiescence and the end of the pause, except by shards"
                     + " that failed before or during the pause",
-            law(NoOperationWhilePaused::new).of(OperationCompleted.class)),
+            law(NoOperationWhilePaused::new).requiring(OperationCompleted.class)),
     ENTITIES_CONSERVED(
             "every entity has exactly one owner, which is considered healthy or awaits recovery; if"
                 + " transfers take time, the owner was healthy at some point during the transfer",
@@ -106,15 +106,17 @@ public enum Invariants implements Invariant {
     REQUESTS_END_ONCE(
             "every client request gets a response or fails, exactly once, and before the client's"
                     + " final timeout",
-            law(RequestsEndOnce::new).of(RequestObserved.class).ofTruth()),
+            law(RequestsEndOnce::new).requiring(RequestObserved.class).onGroundTruth()),
     ONE_VOTE_A_TERM(
             "a member votes for at most one candidate per term, unless its disk is lost in between"
                     + " or the vote did not have to be persisted",
-            law(LeadershipInvariants::oneVoteATerm).of(ElectionObserved.class).ofTruth()),
+            law(LeadershipInvariants::oneVotePerTerm)
+                    .requiring(ElectionObserved.class)
+                    .onGroundTruth()),
     ONE_OWNER_AN_EPOCH(
             "a bucket has only one owner in each epoch, unless a wiped shard takes it again in an"
                     + " epoch that it has forgotten",
-            law(OwnershipInvariants::oneOwnerAnEpoch).of(BucketObserved.class)),
+            law(OwnershipInvariants::oneOwnerPerEpoch).requiring(BucketObserved.class)),
     NO_FALSE_FAILURE(
             "no shard that is actually up is declared failed; broken by detector timeouts shorter"
                     + " than the network's delays",
@@ -123,7 +125,7 @@ public enum Invariants implements Invariant {
             "no shard is declared failed if it comes back on its own before a recovery helps (as"
                 + " defined for `unnecessary.failures`); broken by detector timeouts shorter than a"
                 + " stall",
-            promise(Severity.RISK, ShardStatusInvariants::noUnnecessaryFailure).ifNamed()),
+            promise(Severity.RISK, ShardStatusInvariants::noUnnecessaryFailure).onlyIfNamed()),
     NO_PREMATURE_ESCALATION(
             "no shard is escalated for lack of a quorum while a quorum is actually up; broken by"
                     + " counting suspected shards as lost",
@@ -131,11 +133,11 @@ public enum Invariants implements Invariant {
     QUORUM_IN_TRUTH(
             "recoveries start only while a quorum is actually up; broken by failures that are not"
                     + " yet detected, and by recoveries admitted long before they get a permit",
-            promise(Severity.RISK, PermitInvariants::quorumInTruth)),
+            promise(Severity.RISK, PermitInvariants::recoveryHasActualQuorum)),
     REDISTRIBUTION_AT_REST(
             "entities are redistributed only when no operation is in flight; broken by"
                     + " `onPauseTimeout: proceed`",
-            promise(Severity.RISK, RecoveryAttemptInvariants::redistributionAtRest)),
+            promise(Severity.RISK, RecoveryAttemptInvariants::redistributionWhenQuiescent)),
     LIVE_OWNERS(
             "entities are assigned only to shards that are actually up; broken by undetected"
                     + " failures of surviving shards",
@@ -148,114 +150,119 @@ public enum Invariants implements Invariant {
             "no two handlers on different sides of a network split both act as the quorum; broken"
                 + " by counting only the shards in view, and by quorums smaller than a majority",
             promise(Severity.RISK, LeadershipInvariants::noSplitBrain)
-                    .of(HandlerPlaced.class)
-                    .ofTruth()),
+                    .requiring(HandlerPlaced.class)
+                    .onGroundTruth()),
     ONE_LEADER_A_TERM(
             "no two members are elected in the same term; broken by members that forget their votes"
                     + " or lose them with their disks",
-            promise(Severity.RISK, LeadershipInvariants::oneLeaderATerm)
-                    .of(ElectionObserved.class)
-                    .ofTruth()),
+            promise(Severity.RISK, LeadershipInvariants::oneLeaderPerTerm)
+                    .requiring(ElectionObserved.class)
+                    .onGroundTruth()),
     NO_COMMIT_FORGOTTEN(
             "data that a majority of the members has stored remains on a majority; broken by"
                     + " simultaneous power failures of members that acknowledge data before it is"
                     + " durable",
             promise(Severity.DATA, LeadershipInvariants::noCommitForgotten)
-                    .of(EntryCommitted.class)
-                    .ofTruth()),
+                    .requiring(EntryCommitted.class)
+                    .onGroundTruth()),
     ONE_VIEW_A_NUMBER(
             "no two members install different views with the same number; broken by votes on a view"
                     + " that reach only some members in time",
-            promise(Severity.RISK, LeadershipInvariants::oneViewANumber)
-                    .of(ViewObserved.class)
-                    .ofTruth()),
+            promise(Severity.RISK, LeadershipInvariants::oneViewPerNumber)
+                    .requiring(ViewObserved.class)
+                    .onGroundTruth()),
     NO_BUCKET_LOST(
             "at least one copy of every bucket survives; broken by losing all machines that hold"
                     + " its copies at the same time",
-            promise(Severity.DATA, OwnershipInvariants::noBucketLost).of(BucketObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noBucketLost)
+                    .requiring(BucketObserved.class)),
     NO_WRITE_LOST(
             "the new owner of a bucket has all writes to the bucket; broken by lagging replicas",
-            promise(Severity.DATA, OwnershipInvariants::noWriteLost).of(BucketObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noWriteLost)
+                    .requiring(BucketObserved.class)),
     NO_STALE_SERVING(
             "only the newest owner of a bucket serves it; broken by old owners that are cut off or"
                     + " wrongly declared failed, and learn of the change late or never",
-            promise(Severity.DATA, OwnershipInvariants::noStaleServing).of(BucketObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noStaleServing)
+                    .requiring(BucketObserved.class)),
     NO_STALE_READ(
             "a read of a key never returns a version older than the last write acknowledged before"
                 + " the read; broken by write and read consistency levels whose sum does not exceed"
                 + " the number of replicas",
-            promise(Severity.DATA, OwnershipInvariants::noStaleRead).of(ReplicaObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noStaleRead)
+                    .requiring(ReplicaObserved.class)),
     NO_ACKNOWLEDGED_WRITE_LOST(
             "a set or queue keeps every item that it acknowledged, and stores no item more often"
                     + " than it was written. Checked only if the scenario names it; inconclusive if"
                     + " reads get no response",
-            clients(HistoryCheck.NO_ACKNOWLEDGED_WRITE_LOST)),
+            ofClientHistory(HistoryCheck.NO_ACKNOWLEDGED_WRITE_LOST)),
     LINEARIZABLE(
             "each client call takes effect at a single instant between its invocation and its"
                 + " response. Checked only if the scenario names it; inconclusive if reads get no"
                 + " response",
-            clients(HistoryCheck.LINEARIZABLE)),
+            ofClientHistory(HistoryCheck.LINEARIZABLE)),
     AT_LEAST_ONCE(
             "every server's last read contains every acknowledged item",
-            clients(HistoryCheck.AT_LEAST_ONCE)),
+            ofClientHistory(HistoryCheck.AT_LEAST_ONCE)),
     AT_MOST_ONCE(
             "no read contains an item more often than it was written, or an item whose write was"
                     + " refused",
-            clients(HistoryCheck.AT_MOST_ONCE)),
+            ofClientHistory(HistoryCheck.AT_MOST_ONCE)),
     EXACTLY_ONCE(
-            "both `at-least-once` and `at-most-once` hold", clients(HistoryCheck.EXACTLY_ONCE)),
+            "both `at-least-once` and `at-most-once` hold",
+            ofClientHistory(HistoryCheck.EXACTLY_ONCE)),
     ORDER_PER_KEY(
             "items with the same key are listed in the order in which they were written",
-            clients(HistoryCheck.ORDER_PER_KEY)),
+            ofClientHistory(HistoryCheck.ORDER_PER_KEY)),
     READ_YOUR_WRITES(
             "a read reflects all writes that were acknowledged to the same session before it",
-            clients(HistoryCheck.READ_YOUR_WRITES)),
+            ofClientHistory(HistoryCheck.READ_YOUR_WRITES)),
     CONVERGENCE(
             "after the last write, all servers and copies of a set end up with the same items",
-            clients(HistoryCheck.CONVERGENCE)),
+            ofClientHistory(HistoryCheck.CONVERGENCE)),
     CONSERVED_TOTAL(
             "the balances of a bank always add up to their initial total",
-            clients(HistoryCheck.CONSERVED_TOTAL)),
+            ofClientHistory(HistoryCheck.CONSERVED_TOTAL)),
     READ_COMMITTED(
             "transactions show no dirty write (G0), aborted read (G1a), intermediate read (G1b) or"
                     + " circular information flow (G1c)",
-            clients(HistoryCheck.READ_COMMITTED)),
+            ofClientHistory(HistoryCheck.READ_COMMITTED)),
     SNAPSHOT_ISOLATION(
             "`read-committed` holds, and transactions show no lost update, read skew (G-single) or"
                     + " long fork (G-nonadjacent)",
-            clients(HistoryCheck.SNAPSHOT_ISOLATION)),
+            ofClientHistory(HistoryCheck.SNAPSHOT_ISOLATION)),
     SERIALIZABLE(
             "`snapshot-isolation` holds, and transactions show no write skew (G2-item)",
-            clients(HistoryCheck.SERIALIZABLE)),
+            ofClientHistory(HistoryCheck.SERIALIZABLE)),
     STRICT_SERIALIZABLE(
             "`serializable` holds, in an order in which each transaction follows all that returned"
                     + " before it was invoked",
-            clients(HistoryCheck.STRICT_SERIALIZABLE)),
+            ofClientHistory(HistoryCheck.STRICT_SERIALIZABLE)),
     ONE_OUTCOME_A_MIGRATION(
             "all shards that take part in a migration reach the same outcome; broken by owners that"
                     + " treat silence as an abort or lose their log",
-            promise(Severity.DATA, OwnershipInvariants::oneOutcomeAMigration)
-                    .of(MigrationObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::oneOutcomePerMigration)
+                    .requiring(MigrationObserved.class)),
     ONE_MAJORITY_RULES(
             "no two peers exclude each other while each considers itself part of the majority;"
                     + " broken by counting exactly half as a majority",
             promise(Severity.RISK, LeadershipInvariants::oneMajorityRules)
-                    .of(PeerObserved.class)
-                    .ofTruth()),
+                    .requiring(PeerObserved.class)
+                    .onGroundTruth()),
     NO_OPERATION_DISCARDED(
             "no peer discards an operation from its log; broken by network splits during which logs"
                     + " diverge",
             promise(Severity.DATA, LeadershipInvariants::noOperationDiscarded)
-                    .of(PeerObserved.class)
-                    .ofTruth());
+                    .requiring(PeerObserved.class)
+                    .onGroundTruth());
 
     private final String key = Kind.name(this);
     private final String description;
-    private final InvariantDefinition guard;
+    private final InvariantDefinition definition;
 
-    Invariants(String description, InvariantDefinition guard) {
+    Invariants(String description, InvariantDefinition definition) {
         this.description = description;
-        this.guard = guard;
+        this.definition = definition;
     }
 
     @Override
@@ -270,23 +277,23 @@ public enum Invariants implements Invariant {
 
     @Override
     public Optional<Severity> harm() {
-        return guard.harm();
+        return definition.severity();
     }
 
     @Override
     public boolean isImplied() {
-        return guard.isImplied();
+        return definition.isAlwaysChecked();
     }
 
     @Override
     public boolean isOfTruth() {
-        return guard.isOfTruth();
+        return definition.usesOnlyGroundTruth();
     }
 
     @Override
     public void watch(Course course, Rules rules, Breaches breaches) {
-        if (guard.kind().stream().allMatch(course::has)) {
-            guard.watcher().watch(course, rules, breaches);
+        if (definition.requiredObservation().stream().allMatch(course::has)) {
+            definition.watcher().watch(course, rules, breaches);
         }
     }
 

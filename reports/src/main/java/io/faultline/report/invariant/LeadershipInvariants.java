@@ -31,7 +31,7 @@ final class LeadershipInvariants {
 
     /// A member votes for at most one candidate per term, unless it loses its disk or loses a vote
     /// that it was not required to persist.
-    static void oneVoteATerm(Course course, Breaches breaches) {
+    static void oneVotePerTerm(Course course, Breaches breaches) {
         var votes = new HashMap<Ballot, NodeId>();
         course.on(VoteGiven.class)
                 .then((entry, it) -> {
@@ -56,7 +56,7 @@ final class LeadershipInvariants {
     /// At most one member is elected per term: Raft's *Election Safety* (Ongaro and Ousterhout, *In
     /// search of an understandable consensus algorithm*, USENIX ATC 2014). It relies on durable
     /// votes, so a member that loses its disk may violate it.
-    static void oneLeaderATerm(Course course, Breaches breaches) {
+    static void oneLeaderPerTerm(Course course, Breaches breaches) {
         var leaders = new HashMap<Long, NodeId>();
         course.on(LeaderElected.class)
                 .then((entry, elected) -> {
@@ -87,7 +87,7 @@ final class LeadershipInvariants {
                 });
         course.on(AnswersForgotten.class)
                 .then((entry, it) -> {
-                    if (!it.areOfMember() || !hasCommitted[0]) {
+                    if (!it.isElectionState() || !hasCommitted[0]) {
                         return;
                     }
                     boolean isFirst = forgetful.put(it.node(), it.answers()) == null;
@@ -108,7 +108,7 @@ final class LeadershipInvariants {
 
     /// Views with the same number have the same members, so all members derive the same leader. It
     /// relies on a majority whose votes are the same for every recipient.
-    static void oneViewANumber(Course course, Breaches breaches) {
+    static void oneViewPerNumber(Course course, Breaches breaches) {
         var views = new HashMap<Long, Content>(); // looked up, never iterated
         course.on(ViewInstalled.class)
                 .then((entry, it) -> {
@@ -149,11 +149,11 @@ final class LeadershipInvariants {
     /// No two peers exclude each other, each as part of the majority. Violated if exactly half
     /// counts as a majority, and by peers that discover missing peers one at a time.
     static void oneMajorityRules(Course course, Breaches breaches) {
-        var separations = course.separations();
+        var separations = course.peerExclusions();
         course.on(PeersExcluded.class)
                 .then((entry, it) ->
                         it.nodes().stream()
-                                .filter(node -> separations.areRivals(it.peer(), node))
+                                .filter(node -> separations.haveExcludedEachOther(it.peer(), node))
                                 .findFirst()
                                 .ifPresent(node ->
                                         breaches.add(

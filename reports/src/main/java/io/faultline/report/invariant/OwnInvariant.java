@@ -37,6 +37,6 @@ public non-sealed interface OwnInvariant extends Invariant {
 
     @Override
     default void watch(Course course, Rules rules, Breaches breaches) {
-        breaches.inWhole(() -> check(course.trace(), rules));
+        breaches.checkAtEnd(() -> check(course.trace(), rules));
     }
 }

@@ -48,7 +48,7 @@ final class OwnershipInvariants {
     /// A wiped shard forgets that it has handed a bucket on. If a repeated commit then gives it
     /// that bucket again, the bucket has two lines of owners, whose epochs may coincide. That case
     /// is left to [#noStaleServing].
-    static void oneOwnerAnEpoch(Course course, Breaches breaches) {
+    static void oneOwnerPerEpoch(Course course, Breaches breaches) {
         Map<Epoch, PartitionId> owners = new HashMap<>();
         course.on(BucketPlaced.class)
                 .then((_, placed) -> owners.put(new Epoch(placed.bucket(), 1), placed.owner()));
@@ -58,7 +58,7 @@ final class OwnershipInvariants {
         course.on(NodeWiped.class)
                 .then((_, it) ->
                         owners.forEach((epoch, owner) -> {
-                            if (buckets.hosted(it.node()).contains(owner)) {
+                            if (buckets.hostedShards(it.node()).contains(owner)) {
                                 forgotten.add(epoch);
                             }
                         }));
@@ -100,13 +100,13 @@ final class OwnershipInvariants {
         var buckets = course.buckets();
         course.on(BucketTaken.class)
                 .then((entry, taken) -> {
-                    if (buckets.lost().isPositive()) {
+                    if (buckets.lostWriteWindow().isPositive()) {
                         breaches.add(
                                 entry,
                                 "%s takes over bucket %s without the writes of the last %s",
                                 taken.partition(),
                                 taken.bucket(),
-                                Quantity.time(buckets.lost().toNanos()));
+                                Quantity.time(buckets.lostWriteWindow().toNanos()));
                     }
                 });
     }
@@ -118,27 +118,31 @@ final class OwnershipInvariants {
         var buckets = course.buckets();
         buckets.onChange((entry, bucket) -> {
             switch (entry.what()) {
-                case NodeResumed(var node) -> resumes(node, bucket, entry, course, breaches);
+                case NodeResumed(var node) ->
+                        checkResumedNode(node, bucket, entry, course, breaches);
                 case MemberReturned(var node, _, _) ->
-                        resumes(node, bucket, entry, course, breaches);
-                case RefusalEased(var node, _) -> resumes(node, bucket, entry, course, breaches);
+                        checkResumedNode(node, bucket, entry, course, breaches);
+                case RefusalEased(var node, _) ->
+                        checkResumedNode(node, bucket, entry, course, breaches);
                 case BucketTaken(_, var partition, _, _) ->
-                        buckets.stale(bucket)
+                        buckets.staleOwners(bucket)
                                 .forEach(stale ->
-                                        breaches.add(entry, says(bucket, partition, stale)));
+                                        breaches.add(
+                                                entry,
+                                                describeStaleServing(bucket, partition, stale)));
                 default -> {}
             }
         });
     }
 
     /// A node that resumes may hear of the new owner at the same instant.
-    private static void resumes(
+    private static void checkResumedNode(
             NodeId node, int bucket, Trace.Entry entry, Course course, Breaches breaches) {
         var buckets = course.buckets();
-        for (var stale : buckets.stale(bucket)) {
-            if (buckets.hosted(node).contains(stale)) {
+        for (var stale : buckets.staleOwners(bucket)) {
+            if (buckets.hostedShards(node).contains(stale)) {
                 course.afterwards(() -> {
-                    if (course.next().isPresent() && buckets.stale(bucket).contains(stale)) {
+                    if (course.next().isPresent() && buckets.staleOwners(bucket).contains(stale)) {
                         breaches.add(
                                 entry,
                                 "%s keeps serving bucket %s after another shard has taken it over",
@@ -150,7 +154,8 @@ final class OwnershipInvariants {
         }
     }
 
-    private static String says(int bucket, PartitionId partition, PartitionId stale) {
+    private static String describeStaleServing(
+            int bucket, PartitionId partition, PartitionId stale) {
         return stale.equals(partition)
                 ? "%s serves bucket %s again after another shard has taken it over"
                         .formatted(partition, bucket)
@@ -176,11 +181,12 @@ final class OwnershipInvariants {
 
     private record Migration(PartitionId from, long number) {}
 
-    private record Outcome(int bucket, Migration migration, PartitionId by, boolean committed) {}
+    private record Outcome(
+            int bucket, Migration migration, PartitionId participant, boolean committed) {}
 
     /// All participants of a migration reach the same outcome. Violated by owners that treat
     /// silence as an abort, or that lose their log.
-    static void oneOutcomeAMigration(Course course, Breaches breaches) {
+    static void oneOutcomePerMigration(Course course, Breaches breaches) {
         var first = new HashMap<Migration, Outcome>();
         course.on(MigrationObserved.class)
                 .then((entry, what) ->
@@ -193,10 +199,10 @@ final class OwnershipInvariants {
                                                 "a migration of bucket %s was %s on %s but %s on"
                                                         + " %s",
                                                 before.bucket,
-                                                words(before),
-                                                before.by,
-                                                words(outcome),
-                                                outcome.by);
+                                                describe(before),
+                                                before.participant,
+                                                describe(outcome),
+                                                outcome.participant);
                                     }
                                 }));
     }
@@ -220,7 +226,7 @@ final class OwnershipInvariants {
                 });
     }
 
-    private static String words(Outcome outcome) {
+    private static String describe(Outcome outcome) {
         return outcome.committed ? "committed" : "aborted";
     }
 

@@ -168,7 +168,7 @@ final class PermitInvariants {
     /// A recovery begins only while a quorum of shards is actually up. Violated by failures that
     /// the coordinator has not detected yet, and by recoveries that are admitted with a quorum but
     /// get their permit after it is lost.
-    static void quorumInTruth(Course course, Rules rules, Breaches breaches) {
+    static void recoveryHasActualQuorum(Course course, Rules rules, Breaches breaches) {
         var truth = course.truth();
         course.on(LockGranted.class)
                 .then((entry, granted) -> {

@@ -44,7 +44,7 @@ final class RecoveryAttemptInvariants {
                     boolean isNextPortion =
                             partlyBack.remove(next.partition())
                                     && next.phase() == RecoveryPhase.REDISTRIBUTING;
-                    if (!mayFollow(isNextPortion ? detected(last) : last, next)) {
+                    if (!mayFollow(isNextPortion ? asFirstPhase(last) : last, next)) {
                         breaches.add(entry, "%s was entered after %s", name(next), name(last));
                     }
                 });
@@ -69,12 +69,12 @@ final class RecoveryAttemptInvariants {
     }
 
     /// The same attempt, as if it were in its first phase.
-    private static PhaseEntered detected(PhaseEntered last) {
+    private static PhaseEntered asFirstPhase(PhaseEntered last) {
         return new PhaseEntered(last.partition(), RecoveryPhase.DETECTING, last.attempt());
     }
 
     private static boolean mayFollow(PhaseEntered last, PhaseEntered next) {
-        boolean fresh = last == null || isOver(last.phase()) || next.attempt() > last.attempt();
+        boolean fresh = last == null || isTerminal(last.phase()) || next.attempt() > last.attempt();
         return switch (next.phase()) {
             case DETECTING -> fresh;
             case REDISTRIBUTING, REBALANCING, VALIDATING, COMPLETE ->
@@ -86,7 +86,7 @@ final class RecoveryAttemptInvariants {
         };
     }
 
-    private static boolean isOver(RecoveryPhase phase) {
+    private static boolean isTerminal(RecoveryPhase phase) {
         return phase == RecoveryPhase.COMPLETE || phase == RecoveryPhase.FAILED;
     }
 
@@ -207,7 +207,7 @@ final class RecoveryAttemptInvariants {
 
     /// Entities are redistributed only when no operation is in flight. Violated if recoveries
     /// proceed after the wait for in-flight operations times out.
-    static void redistributionAtRest(Course course, Breaches breaches) {
+    static void redistributionWhenQuiescent(Course course, Breaches breaches) {
         var inFlight = new PauseTimedOut[1];
         course.on(PauseTimedOut.class).then((_, timedOut) -> inFlight[0] = timedOut);
         course.on(Resumed.class).then((_, _) -> inFlight[0] = null);

@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 /// [Breaches].
 final class RecoveryQueueInvariants {
 
-    private static final int DEPTH = 5;
+    private static final int MAX_DEPTH = 5;
 
     private RecoveryQueueInvariants() {}
 
@@ -113,7 +113,7 @@ final class RecoveryQueueInvariants {
     static void boundedQueue(Course course, Breaches breaches) {
         course.on(Queued.class)
                 .then((entry, it) -> {
-                    if (it.depth() > DEPTH) {
+                    if (it.depth() > MAX_DEPTH) {
                         breaches.add(
                                 entry,
                                 "deferring the recovery of %s brings the queue depth to %s",

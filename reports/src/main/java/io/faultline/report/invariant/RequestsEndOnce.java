@@ -18,13 +18,13 @@ final class RequestsEndOnce {
 
     /// The requests to one shard.
     private static final class Requests {
-        private final BitSet over = new BitSet();
-        private final Map<Integer, Long> begun = new HashMap<>(); // looked up, never iterated
-        private int first = 1; // all before it are over
+        private final BitSet finished = new BitSet();
+        private final Map<Integer, Long> startTimes = new HashMap<>(); // looked up, never iterated
+        private int firstUnfinished = 1; // all before it are over
     }
 
     private final Breaches breaches;
-    private final Map<PartitionId, Requests> all = new HashMap<>(); // never iterated
+    private final Map<PartitionId, Requests> requestsByShard = new HashMap<>(); // never iterated
     private final Rules rules;
 
     RequestsEndOnce(Course course, Rules rules, Breaches breaches) {
@@ -32,37 +32,38 @@ final class RequestsEndOnce {
         this.breaches = breaches;
         course.on(RequestAnswered.class)
                 .then((entry, it) ->
-                        end(entry, it.partition(), it.number(), it.latency().toNanos()));
+                        onRequestEnded(entry, it.partition(), it.number(), it.latency().toNanos()));
         course.on(RequestFailed.class)
-                .then((entry, it) -> end(entry, it.partition(), it.number(), it.after().toNanos()));
+                .then((entry, it) ->
+                        onRequestEnded(entry, it.partition(), it.number(), it.after().toNanos()));
     }
 
-    private void end(Trace.Entry entry, PartitionId partition, long number, long took) {
-        var requests = all.computeIfAbsent(partition, _ -> new Requests());
+    private void onRequestEnded(Trace.Entry entry, PartitionId partition, long number, long took) {
+        var requests = requestsByShard.computeIfAbsent(partition, _ -> new Requests());
         int it = Math.toIntExact(number);
-        if (requests.over.get(it)) {
-            add(entry, partition, number, "ended twice");
+        if (requests.finished.get(it)) {
+            addViolation(entry, partition, number, "ended twice");
         }
-        requests.over.set(it);
-        requests.begun.put(it, entry.time().nanos() - took);
-        forget(requests);
-        missing(entry, partition, requests);
+        requests.finished.set(it);
+        requests.startTimes.put(it, entry.time().nanos() - took);
+        pruneFinished(requests);
+        reportOverdueGap(entry, partition, requests);
     }
 
-    private static void forget(Requests requests) {
-        while (requests.over.get(requests.first)) {
-            requests.begun.remove(requests.first);
-            requests.first++;
+    private static void pruneFinished(Requests requests) {
+        while (requests.finished.get(requests.firstUnfinished)) {
+            requests.startTimes.remove(requests.firstUnfinished);
+            requests.firstUnfinished++;
         }
     }
 
     /// Reports an overdue gap. The first unfinished request began before the next finished one.
-    private void missing(Trace.Entry entry, PartitionId partition, Requests requests) {
-        int next = requests.over.nextSetBit(requests.first);
-        if (next > 0 && isTooLong(entry.time().nanos() - requests.begun.get(next))) {
-            add(entry, partition, requests.first, "never ended");
-            requests.over.set(requests.first);
-            forget(requests);
+    private void reportOverdueGap(Trace.Entry entry, PartitionId partition, Requests requests) {
+        int next = requests.finished.nextSetBit(requests.firstUnfinished);
+        if (next > 0 && isTooLong(entry.time().nanos() - requests.startTimes.get(next))) {
+            addViolation(entry, partition, requests.firstUnfinished, "never ended");
+            requests.finished.set(requests.firstUnfinished);
+            pruneFinished(requests);
         }
     }
 
@@ -72,7 +73,7 @@ final class RequestsEndOnce {
                 .isPresent();
     }
 
-    private void add(Trace.Entry entry, PartitionId partition, long number, String what) {
+    private void addViolation(Trace.Entry entry, PartitionId partition, long number, String what) {
         breaches.add(entry, "request %s to %s %s", number, partition, what);
     }
 }

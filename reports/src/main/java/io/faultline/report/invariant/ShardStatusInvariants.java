@@ -93,7 +93,7 @@ final class ShardStatusInvariants {
                                 entry,
                                 "%s was marked recovered although no recovery completed",
                                 partition);
-                    } else if (!mayLeave(change.reason(), rules.healing())) {
+                    } else if (!mayLeaveFailedStatus(change.reason(), rules.healing())) {
                         breaches.add(
                                 entry,
                                 "%s left FAILED for a reason that is not allowed: %s",
@@ -103,7 +103,7 @@ final class ShardStatusInvariants {
                 });
     }
 
-    private static boolean mayLeave(StatusReason reason, Healing healing) {
+    private static boolean mayLeaveFailedStatus(StatusReason reason, Healing healing) {
         return switch (reason) {
             case RECOVERED, OPERATOR, SUCCESSION -> true;
             case HEARD -> healing == Healing.BY_HEARTBEAT;
@@ -196,7 +196,7 @@ final class ShardStatusInvariants {
     /// How long to wait for a stall is the scenario's choice, so this invariant is checked only if
     /// the scenario names it.
     static void noUnnecessaryFailure(Course course, Breaches breaches) {
-        course.comebacks()
+        course.unnecessaryFailures()
                 .onUnnecessary((back, declared) ->
                         breaches.add(
                                 declared,

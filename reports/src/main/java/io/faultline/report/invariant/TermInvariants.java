@@ -25,7 +25,7 @@ public final class TermInvariants {
 
     private final Trace trace;
     // By the name of the invariant.
-    private final Map<String, List<Watched>> watched = new HashMap<>();
+    private final Map<String, List<Watched>> checksByInvariant = new HashMap<>();
 
     /// @param begin the first entry of the term
     private record Watched(int begin, Breaches breaches) {}
@@ -50,7 +50,7 @@ public final class TermInvariants {
             Course course, Rules rules, Collection<? extends Invariant> invariants) {
         var trace = course.trace();
         var mandates = new TermInvariants(trace);
-        var begins = begins(trace);
+        var begins = termStartEntries(trace);
         var each = new ArrayList<Invariant>();
         for (var invariant : invariants) {
             if (begins.isEmpty() || invariant.isOfTruth()) {
@@ -62,7 +62,7 @@ public final class TermInvariants {
         for (int i = 0; i <= begins.size() && !each.isEmpty(); i++) {
             int begin = i == 0 ? 0 : begins.get(i - 1);
             int end = i == begins.size() ? trace.size() : begins.get(i);
-            var part = new Course(mandates.between(begin, end));
+            var part = new Course(mandates.traceBetween(begin, end));
             each.forEach(invariant -> mandates.watch(part, begin, rules, invariant));
             part.read();
         }
@@ -71,17 +71,17 @@ public final class TermInvariants {
 
     private void watch(Course course, int begin, Rules rules, Invariant invariant) {
         var its = new Watched(begin, new Breaches());
-        watched.computeIfAbsent(invariant.key(), _ -> new ArrayList<>()).add(its);
+        checksByInvariant.computeIfAbsent(invariant.key(), _ -> new ArrayList<>()).add(its);
         invariant.watch(course, rules, its.breaches);
     }
 
     /// The entries at which a term begins after a term in which the controller did any work.
-    private static List<Integer> begins(Trace trace) {
+    private static List<Integer> termStartEntries(Trace trace) {
         var begins = new ArrayList<Integer>();
         boolean hasWorked = false;
         for (var entry : trace.only(ByAuthority.class)) {
             if (!(entry.what() instanceof MandateTaken)) {
-                hasWorked |= isWork(entry.what());
+                hasWorked |= isControllerWork(entry.what());
             } else if (hasWorked) {
                 begins.add(entry.index());
                 hasWorked = false;
@@ -96,15 +96,15 @@ public final class TermInvariants {
     }
 
     /// Whether one of the invariants holds.
-    public boolean hold(Invariant invariant) {
+    public boolean holds(Invariant invariant) {
         return violations(invariant).isEmpty();
     }
 
     /// The violations of one of the invariants, in trace order.
     List<Violation> violations(Invariant invariant) {
         var violations = new ArrayList<Violation>();
-        for (var its : watched.getOrDefault(invariant.key(), List.of())) {
-            for (var violation : its.breaches.found()) {
+        for (var its : checksByInvariant.getOrDefault(invariant.key(), List.of())) {
+            for (var violation : its.breaches.violations()) {
                 if (violation.entry() >= its.begin) {
                     violations.add(violation);
                 }
@@ -115,21 +115,21 @@ public final class TermInvariants {
 
     /// An invariant's result in the last term.
     Breaches breaches(Invariant invariant) {
-        return watched.get(invariant.key()).getLast().breaches;
+        return checksByInvariant.get(invariant.key()).getLast().breaches;
     }
 
     /// The trace up to `end`, with the controllers' work before `begin` hidden.
-    private Trace between(int begin, int end) {
+    private Trace traceBetween(int begin, int end) {
         var told = new Retelling();
         for (int i = 0; i < end; i++) {
             var entry = trace.get(i);
-            boolean isOver = i < begin && isWork(entry.what());
+            boolean isOver = i < begin && isControllerWork(entry.what());
             told.add(entry, isOver ? new Aside(entry.what()) : entry.what());
         }
         return told.trace();
     }
 
-    private static boolean isWork(Observation what) {
+    private static boolean isControllerWork(Observation what) {
         return what instanceof ByAuthority
                 && !(what instanceof StatusChanged
                         || what instanceof QuorumLost

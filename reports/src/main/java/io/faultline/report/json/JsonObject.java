@@ -30,7 +30,7 @@ public final class JsonObject {
     }
 
     /// Returns compact JSON on one line.
-    public String line() {
+    public String toCompactJson() {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.compact(bytes)) {
             RecordJson.value(json, this);
@@ -39,13 +39,13 @@ public final class JsonObject {
     }
 
     /// Returns indented JSON that ends with a newline.
-    public String text() {
+    public String toIndentedJson() {
         var bytes = new ByteArrayOutputStream();
         write(bytes);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /// Writes the same JSON as [#text].
+    /// Writes the same JSON as [#toIndentedJson].
     public void write(OutputStream out) {
         try (var json = Json.indented(out)) {
             RecordJson.value(json, this);

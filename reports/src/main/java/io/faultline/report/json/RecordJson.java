@@ -57,7 +57,7 @@ public final class RecordJson {
     }
 
     /// Returns a record in the result format, on one line.
-    public static String line(Record record) {
+    public static String toCompactJson(Record record) {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.compact(bytes)) {
             value(json, record);
@@ -66,7 +66,7 @@ public final class RecordJson {
     }
 
     /// Returns indented JSON that keeps each list on one line and ends with a newline.
-    public static String text(Object value) {
+    public static String toIndentedJson(Object value) {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.indented(bytes, new DefaultPrettyPrinter.FixedSpaceIndenter())) {
             value(json, value);
@@ -75,13 +75,13 @@ public final class RecordJson {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    private static void record(JsonGenerator json, Record record, boolean inResult) {
+    private static void writeRecord(JsonGenerator json, Record record, boolean inResult) {
         json.writeStartObject();
         for (var component : SHAPES.get(record.getClass()).components()) {
             var value = component.accessor().value(record);
             if (!component.accessor().isUsual(value)
                     && !(inResult && Optional.empty().equals(value))) {
-                json.writeName(inResult ? component.name() : component.kebab());
+                json.writeName(inResult ? component.name() : component.kebabName());
                 value(json, value, inResult);
             }
         }
@@ -119,7 +119,7 @@ public final class RecordJson {
                 json.writeEndObject();
             }
             case Observed(var what) -> value(json, what, false);
-            case Record record -> record(json, record, inResult);
+            case Record record -> writeRecord(json, record, inResult);
             default ->
                     throw new IllegalArgumentException(
                             "cannot convert " + value.getClass().getName() + " to JSON");
@@ -135,7 +135,8 @@ public final class RecordJson {
         }
     }
 
-    private record Component(SerializableString name, SerializableString kebab, Accessor accessor) {
+    private record Component(
+            SerializableString name, SerializableString kebabName, Accessor accessor) {
         static Component of(Accessor accessor) {
             return new Component(
                     new SerializedString(accessor.name()),

@@ -25,34 +25,34 @@ final class AvailabilityMetrics {
 
     /// Measures the fraction of shards considered healthy, averaged over the time from the first
     /// observation to the last.
-    static Supplier<Ratio> healthy(Sieve sieve) {
+    static Supplier<Ratio> healthyFraction(Sieve sieve) {
         var time = new WeightedTime(sieve);
         var placed = new HashSet<PartitionId>();
         var unhealthy = new HashSet<PartitionId>();
         var course = sieve.course();
         course.on(PartitionPlaced.class)
                 .then((entry, placing) -> {
-                    place(sieve, entry, placing, placed);
+                    onShardPlaced(sieve, entry, placing, placed);
                     time.be(entry, placed.size() - unhealthy.size(), placed.size());
                 });
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
                     var partition = change.partition();
                     boolean isHealthy = change.to() == PartitionStatus.HEALTHY;
-                    put(unhealthy, partition, !isHealthy && placed.contains(partition));
+                    setMembership(unhealthy, partition, !isHealthy && placed.contains(partition));
                     time.be(entry, placed.size() - unhealthy.size(), placed.size());
                 });
         return time::share;
     }
 
-    private static void place(
+    private static void onShardPlaced(
             Sieve sieve, Trace.Entry entry, PartitionPlaced placing, Set<PartitionId> placed) {
         if (sieve.isAt(entry, placing.partition())) {
             placed.add(placing.partition());
         }
     }
 
-    private static void put(Set<PartitionId> set, PartitionId partition, boolean isIn) {
+    private static void setMembership(Set<PartitionId> set, PartitionId partition, boolean isIn) {
         if (isIn) {
             set.add(partition);
         } else {
@@ -68,24 +68,26 @@ final class AvailabilityMetrics {
         var accuracy = new Accuracy(sieve);
         var course = sieve.course();
         course.on(PartitionPlaced.class).then(accuracy::placed);
-        course.on(PartitionDown.class).then((entry, it) -> accuracy.see(entry, it.partition()));
-        course.on(PartitionUp.class).then((entry, it) -> accuracy.see(entry, it.partition()));
+        course.on(PartitionDown.class)
+                .then((entry, it) -> accuracy.updateShard(entry, it.partition()));
+        course.on(PartitionUp.class)
+                .then((entry, it) -> accuracy.updateShard(entry, it.partition()));
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
-                    put(
-                            accuracy.distrusted,
+                    setMembership(
+                            accuracy.consideredUnhealthy,
                             change.partition(),
                             change.to() != PartitionStatus.HEALTHY);
-                    accuracy.see(entry, change.partition());
+                    accuracy.updateShard(entry, change.partition());
                 });
         return accuracy.time::share;
     }
 
     private static final class Accuracy {
         private final Set<PartitionId> placed = new HashSet<>();
-        private final Set<PartitionId> out = new HashSet<>();
-        private final Set<PartitionId> mistaken = new HashSet<>();
-        private final Set<PartitionId> distrusted = new HashSet<>();
+        private final Set<PartitionId> downShards = new HashSet<>();
+        private final Set<PartitionId> falselySuspected = new HashSet<>();
+        private final Set<PartitionId> consideredUnhealthy = new HashSet<>();
         private final Sieve sieve;
         private final Truth truth;
         private final WeightedTime time;
@@ -97,28 +99,31 @@ final class AvailabilityMetrics {
         }
 
         void placed(Trace.Entry entry, PartitionPlaced placing) {
-            place(sieve, entry, placing, placed);
-            be(entry);
+            onShardPlaced(sieve, entry, placing, placed);
+            recordLevel(entry);
         }
 
-        void see(Trace.Entry entry, PartitionId partition) {
+        void updateShard(Trace.Entry entry, PartitionId partition) {
             if (placed.contains(partition)) {
                 boolean isOut = truth.isOut(partition);
-                put(out, partition, isOut);
-                put(mistaken, partition, !isOut && distrusted.contains(partition));
+                setMembership(downShards, partition, isOut);
+                setMembership(
+                        falselySuspected,
+                        partition,
+                        !isOut && consideredUnhealthy.contains(partition));
             }
-            be(entry);
+            recordLevel(entry);
         }
 
-        private void be(Trace.Entry entry) {
-            int up = placed.size() - out.size();
-            time.be(entry, up - mistaken.size(), up);
+        private void recordLevel(Trace.Entry entry) {
+            int up = placed.size() - downShards.size();
+            time.be(entry, up - falselySuspected.size(), up);
         }
     }
 
     /// Measures the fraction of time in which shards serve no client: they are down, cut off,
     /// declared failed or paused for a recovery. Both slow and overeager detectors increase it.
-    static Supplier<Ratio> out(Sieve sieve) {
+    static Supplier<Ratio> unavailableFraction(Sieve sieve) {
         var out = new Out(sieve);
         var course = sieve.course();
         course.on(PartitionPlaced.class)
@@ -135,8 +140,8 @@ final class AvailabilityMetrics {
                 .then((at, it) ->
                         out.change(
                                 at, out.failed, it.partition(), it.to() == PartitionStatus.FAILED));
-        course.on(Paused.class).then((entry, _) -> out.pause(entry, true));
-        course.on(Resumed.class).then((entry, _) -> out.pause(entry, false));
+        course.on(Paused.class).then((entry, _) -> out.setPaused(entry, true));
+        course.on(Resumed.class).then((entry, _) -> out.setPaused(entry, false));
         return out.time::share;
     }
 
@@ -154,24 +159,24 @@ final class AvailabilityMetrics {
         }
 
         void change(Trace.Entry at, Set<PartitionId> set, PartitionId partition, boolean isIn) {
-            put(set, partition, isIn);
+            setMembership(set, partition, isIn);
             boolean isOut = down.contains(partition) || failed.contains(partition);
-            put(downOrFailed, partition, isOut && placed.contains(partition));
-            be(at);
+            setMembership(downOrFailed, partition, isOut && placed.contains(partition));
+            recordLevel(at);
         }
 
-        void pause(Trace.Entry at, boolean isPause) {
+        void setPaused(Trace.Entry at, boolean isPause) {
             arePaused = isPause;
-            be(at);
+            recordLevel(at);
         }
 
-        private void be(Trace.Entry at) {
+        private void recordLevel(Trace.Entry at) {
             time.be(at, arePaused ? placed.size() : downOrFailed.size(), placed.size());
         }
     }
 
     /// Measures the peak number of deferred recoveries.
-    static Supplier<Most> mostQueued(Sieve sieve) {
+    static Supplier<Most> peakQueued(Sieve sieve) {
         var queue = new HashSet<PartitionId>();
         var peak = new PeakTracker(sieve);
         var course = sieve.course();
@@ -198,14 +203,17 @@ final class AvailabilityMetrics {
     }
 
     /// Measures the peak number of suspected or failed shards.
-    static Supplier<Most> mostUnhealthy(Sieve sieve) {
+    static Supplier<Most> peakUnhealthy(Sieve sieve) {
         var unhealthy = new HashSet<PartitionId>();
         var peak = new PeakTracker(sieve);
         var course = sieve.course();
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
                     if (sieve.isAt(entry, change.partition())) {
-                        put(unhealthy, change.partition(), change.to() != PartitionStatus.HEALTHY);
+                        setMembership(
+                                unhealthy,
+                                change.partition(),
+                                change.to() != PartitionStatus.HEALTHY);
                         peak.reach(entry, unhealthy.size());
                     }
                 });

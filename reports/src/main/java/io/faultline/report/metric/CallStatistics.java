@@ -15,7 +15,7 @@ final class CallStatistics {
     private int entriesRead = -1;
 
     /// The calls of the selected clients and operations, in any phase.
-    private Stream<TimedCall> selected(Sieve sieve) {
+    private Stream<TimedCall> selectedCalls(Sieve sieve) {
         var trace = sieve.trace();
         if (entriesRead != trace.size()) {
             entriesRead = trace.size();
@@ -32,46 +32,48 @@ final class CallStatistics {
     }
 
     /// A call belongs to the phase of its invocation, so one that hangs cannot leave that phase.
-    Stream<TimedCall> invoked(Sieve sieve) {
-        return selected(sieve).filter(call -> sieve.takes(call.from()));
+    Stream<TimedCall> callsInvokedInPhase(Sieve sieve) {
+        return selectedCalls(sieve).filter(call -> sieve.takes(call.from()));
     }
 
     Samples latency(Sieve sieve) {
         var samples = new Samples();
-        invoked(sieve).forEach(call -> samples.add(call.until().nanos() - call.from().nanos()));
+        callsInvokedInPhase(sieve)
+                .forEach(call -> samples.add(call.until().nanos() - call.from().nanos()));
         return samples;
     }
 
     Tally count(Sieve sieve, Ending ending) {
-        return new Tally(invoked(sieve).filter(call -> call.ending() == ending).count());
+        return new Tally(
+                callsInvokedInPhase(sieve).filter(call -> call.ending() == ending).count());
     }
 
-    Ratio errors(Sieve sieve) {
+    Ratio errorRate(Sieve sieve) {
         long failed = count(sieve, Ending.FAILED).count();
         return new Ratio(failed, failed + count(sieve, Ending.ANSWERED).count());
     }
 
     /// The periods in which any call is waiting, divided at each response.
-    Samples gaps(Sieve sieve) {
+    Samples responseGaps(Sieve sieve) {
         var responses = new TreeSet<Long>();
-        selected(sieve)
+        selectedCalls(sieve)
                 .filter(call -> call.ending() == Ending.ANSWERED)
                 .forEach(call -> responses.add(call.until().nanos()));
         var gaps = new Samples();
         long from = 0;
         long until = 0;
-        for (var call : selected(sieve).toList()) {
+        for (var call : selectedCalls(sieve).toList()) {
             if (call.from().nanos() > until) {
-                divide(from, until, responses.subSet(from, until), sieve, gaps);
+                splitAtResponses(from, until, responses.subSet(from, until), sieve, gaps);
                 from = call.from().nanos();
             }
             until = Math.max(until, call.until().nanos());
         }
-        divide(from, until, responses.subSet(from, until), sieve, gaps);
+        splitAtResponses(from, until, responses.subSet(from, until), sieve, gaps);
         return gaps;
     }
 
-    private static void divide(
+    private static void splitAtResponses(
             long from, long until, Iterable<Long> responses, Sieve sieve, Samples gaps) {
         long start = from;
         for (long response : responses) {

@@ -13,9 +13,9 @@ public final class CensoredDurations {
 
     private final List<Spell> all = new ArrayList<>();
 
-    private record Spell(long nanos, boolean isWhole) {}
+    private record Spell(long nanos, boolean isComplete) {}
 
-    void whole(long nanos) {
+    void addComplete(long nanos) {
         all.add(new Spell(nanos, true));
     }
 
@@ -28,19 +28,19 @@ public final class CensoredDurations {
     }
 
     /// The number of complete durations.
-    public long count() {
-        return all.stream().filter(Spell::isWhole).count();
+    public long completeCount() {
+        return all.stream().filter(Spell::isComplete).count();
     }
 
     /// The number of censored durations.
     public long cut() {
-        return all.size() - count();
+        return all.size() - completeCount();
     }
 
     /// Returns the total time divided by the number of complete durations, or empty if there are
     /// none. This is the maximum likelihood estimate for an exponential distribution.
     public OptionalDouble mean() {
-        long whole = count();
+        long whole = completeCount();
         return whole == 0
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(all.stream().mapToDouble(Spell::nanos).sum() / whole);
@@ -54,10 +54,10 @@ public final class CensoredDurations {
         var sorted = new ArrayList<>(all);
         sorted.sort(
                 Comparator.comparingLong(Spell::nanos)
-                        .thenComparing(Spell::isWhole, Comparator.reverseOrder()));
+                        .thenComparing(Spell::isComplete, Comparator.reverseOrder()));
         double lasting = 1;
         for (int i = 0; i < sorted.size(); i++) {
-            if (sorted.get(i).isWhole()) {
+            if (sorted.get(i).isComplete()) {
                 int left = sorted.size() - i;
                 lasting *= (left - 1.0) / left;
                 if (lasting <= 1 - percent / 100 + 1e-12) {

@@ -22,22 +22,22 @@ final class DetectionMetrics {
 
     private DetectionMetrics() {}
 
-    static Supplier<Samples> suspicion(Sieve sieve) {
+    static Supplier<Samples> suspicionLatency(Sieve sieve) {
         return latency(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
     }
 
-    static Supplier<Samples> failure(Sieve sieve) {
+    static Supplier<Samples> failureLatency(Sieve sieve) {
         return latency(PartitionStatus.FAILED, Tag.FAILURE, sieve);
     }
 
     private static Supplier<Samples> latency(PartitionStatus to, Tag reason, Sieve sieve) {
         var samples = new Samples();
         var truth = sieve.course().truth();
-        on(
+        onTransitionTo(
                 to,
                 sieve,
                 (entry, change) -> {
-                    if (takes(sieve, entry, change, reason)) {
+                    if (matches(sieve, entry, change, reason)) {
                         truth.onset(change)
                                 .ifPresent(onset -> samples.add(entry.time().nanos() - onset));
                     }
@@ -46,28 +46,28 @@ final class DetectionMetrics {
     }
 
     static Supplier<Tally> falseSuspicions(Sieve sieve) {
-        return mistaken(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
+        return falseTransitions(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
     }
 
     static Supplier<Tally> falseFailures(Sieve sieve) {
-        return mistaken(PartitionStatus.FAILED, Tag.FAILURE, sieve);
+        return falseTransitions(PartitionStatus.FAILED, Tag.FAILURE, sieve);
     }
 
-    private static Supplier<Tally> mistaken(PartitionStatus to, Tag reason, Sieve sieve) {
+    private static Supplier<Tally> falseTransitions(PartitionStatus to, Tag reason, Sieve sieve) {
         var count = new long[1];
         var truth = sieve.course().truth();
-        on(
+        onTransitionTo(
                 to,
                 sieve,
                 (entry, change) -> {
-                    if (truth.onset(change).isEmpty() && takes(sieve, entry, change, reason)) {
+                    if (truth.onset(change).isEmpty() && matches(sieve, entry, change, reason)) {
                         count[0]++;
                     }
                 });
         return () -> new Tally(count[0]);
     }
 
-    private static void on(
+    private static void onTransitionTo(
             PartitionStatus to, Sieve sieve, BiConsumer<Trace.Entry, StatusChanged> reader) {
         var course = sieve.course();
         course.on(StatusChanged.class)
@@ -78,12 +78,13 @@ final class DetectionMetrics {
                 });
     }
 
-    private static boolean takes(Sieve sieve, Trace.Entry entry, StatusChanged change, Tag reason) {
+    private static boolean matches(
+            Sieve sieve, Trace.Entry entry, StatusChanged change, Tag reason) {
         return sieve.takes(entry, change.partition()) && sieve.is(reason, change.reason());
     }
 
     /// Measures the time from SUSPECTED to FAILED. Withdrawn and still open suspicions are omitted.
-    static Supplier<Samples> confirmation(Sieve sieve) {
+    static Supplier<Samples> confirmationLatency(Sieve sieve) {
         var course = sieve.course();
         var samples = new Samples();
         var suspected = new HashMap<PartitionId, Long>();
@@ -94,7 +95,7 @@ final class DetectionMetrics {
                         suspected.put(change.partition(), entry.time().nanos());
                     } else if (change.to() == PartitionStatus.FAILED
                             && since != null
-                            && takes(sieve, entry, change, Tag.FAILURE)) {
+                            && matches(sieve, entry, change, Tag.FAILURE)) {
                         samples.add(entry.time().nanos() - since);
                     }
                 });
@@ -106,7 +107,7 @@ final class DetectionMetrics {
 
     /// Measures the duration of false suspicions (T_M of Chen, Toueg and Aguilera, *On the quality
     /// of service of failure detectors*, 2002). Those still open when the run ends are omitted.
-    static Supplier<Samples> mistakes(Sieve sieve) {
+    static Supplier<Samples> mistakeDurations(Sieve sieve) {
         var course = sieve.course();
         var samples = new Samples();
         var truth = course.truth();
@@ -120,7 +121,7 @@ final class DetectionMetrics {
                         samples.add(entry.time().nanos() - mistake.since());
                     }
                 };
-        on(
+        onTransitionTo(
                 PartitionStatus.SUSPECTED,
                 sieve,
                 (entry, change) -> {
@@ -130,7 +131,7 @@ final class DetectionMetrics {
                                 new Mistake(entry.time().nanos(), change.reason()));
                     }
                 });
-        on(
+        onTransitionTo(
                 PartitionStatus.HEALTHY,
                 sieve,
                 (entry, change) -> over.accept(entry, change.partition()));
@@ -141,18 +142,18 @@ final class DetectionMetrics {
     /// Measures the time between false suspicions (T_MR of Chen, Toueg and Aguilera, 2002). The
     /// intervals before the first and after the last are censored and omitted, so short runs make
     /// detectors look worse than they are.
-    static Supplier<Samples> recurrence(Sieve sieve) {
+    static Supplier<Samples> mistakeRecurrence(Sieve sieve) {
         var samples = new Samples();
         var truth = sieve.course().truth();
         var last = new HashMap<PartitionId, Long>();
-        on(
+        onTransitionTo(
                 PartitionStatus.SUSPECTED,
                 sieve,
                 (entry, change) -> {
                     if (truth.onset(change).isEmpty()) {
                         long now = entry.time().nanos();
                         var before = last.put(change.partition(), now);
-                        if (before != null && takes(sieve, entry, change, Tag.SUSPICION)) {
+                        if (before != null && matches(sieve, entry, change, Tag.SUSPICION)) {
                             samples.add(now - before);
                         }
                     }
@@ -162,19 +163,19 @@ final class DetectionMetrics {
 
     /// Counts shards that were declared failed during a stall that then ended by itself, as defined
     /// by `UnnecessaryFailureTracker`.
-    static Supplier<Tally> unnecessary(Sieve sieve) {
+    static Supplier<Tally> unnecessaryFailures(Sieve sieve) {
         var count = new long[1];
         var taken = new HashSet<Integer>();
-        on(
+        onTransitionTo(
                 PartitionStatus.FAILED,
                 sieve,
                 (entry, change) -> {
-                    if (takes(sieve, entry, change, Tag.FAILURE)) {
+                    if (matches(sieve, entry, change, Tag.FAILURE)) {
                         taken.add(entry.index());
                     }
                 });
         sieve.course()
-                .comebacks()
+                .unnecessaryFailures()
                 .onUnnecessary(
                         (_, declared) -> count[0] += taken.contains(declared.index()) ? 1 : 0);
         return () -> new Tally(count[0]);

@@ -21,14 +21,14 @@ import java.util.TreeMap;
 public final class DetectorQuality {
 
     /// T_D: the time from the start of a fault to the permanent suspicion.
-    private final CensoredDurations detection = new CensoredDurations();
+    private final CensoredDurations detectionTimes = new CensoredDurations();
 
     /// T_M: the time from a false suspicion to its withdrawal.
-    private final CensoredDurations mistakes = new CensoredDurations();
+    private final CensoredDurations mistakeDurations = new CensoredDurations();
 
-    private long up;
-    private long trusted;
-    private int begun;
+    private long uptimeNanos;
+    private long trustedNanos;
+    private int falseSuspicionCount;
 
     /// Computes, per shard, the quality of the coordinator whose view the trace records.
     ///
@@ -40,18 +40,18 @@ public final class DetectorQuality {
         course.on(PartitionPlaced.class)
                 .then((at, it) -> pairs.put(it.partition(), new Pair(at.time().nanos())));
         course.on(PartitionDown.class)
-                .then((at, it) -> pair(pairs, it.partition()).down(at.time().nanos()));
+                .then((at, it) -> pair(pairs, it.partition()).onShardDown(at.time().nanos()));
         course.on(PartitionUp.class)
-                .then((at, it) -> pair(pairs, it.partition()).up(at.time().nanos()));
+                .then((at, it) -> pair(pairs, it.partition()).onShardUp(at.time().nanos()));
         course.on(StatusChanged.class)
                 .then((at, change) -> {
                     long now = at.time().nanos();
                     pair(pairs, change.partition())
-                            .believed(change, now, truth.onset(change).orElse(now));
+                            .onStatusChanged(change, now, truth.onset(change).orElse(now));
                 });
         course.read();
         var qualities = new TreeMap<PartitionId, DetectorQuality>();
-        pairs.forEach((partition, pair) -> qualities.put(partition, pair.over(end)));
+        pairs.forEach((partition, pair) -> qualities.put(partition, pair.finish(end)));
         return qualities;
     }
 
@@ -63,46 +63,48 @@ public final class DetectorQuality {
     public static DetectorQuality merge(Collection<DetectorQuality> parts) {
         var all = new DetectorQuality();
         for (var part : parts) {
-            all.detection.add(part.detection);
-            all.mistakes.add(part.mistakes);
-            all.up += part.up;
-            all.trusted += part.trusted;
-            all.begun += part.begun;
+            all.detectionTimes.add(part.detectionTimes);
+            all.mistakeDurations.add(part.mistakeDurations);
+            all.uptimeNanos += part.uptimeNanos;
+            all.trustedNanos += part.trustedNanos;
+            all.falseSuspicionCount += part.falseSuspicionCount;
         }
         return all;
     }
 
-    public CensoredDurations detection() {
-        return detection;
+    public CensoredDurations detectionTimes() {
+        return detectionTimes;
     }
 
-    public CensoredDurations mistakes() {
-        return mistakes;
+    public CensoredDurations mistakeDurations() {
+        return mistakeDurations;
     }
 
     /// Whether there was a fault or a suspicion.
-    public boolean hasChanged() {
-        return begun > 0 || trusted < up || detection.count() + detection.cut() > 0;
+    public boolean hasFaultOrSuspicion() {
+        return falseSuspicionCount > 0
+                || trustedNanos < uptimeNanos
+                || detectionTimes.completeCount() + detectionTimes.cut() > 0;
     }
 
     /// The number of false suspicions.
-    public int begun() {
-        return begun;
+    public int falseSuspicionCount() {
+        return falseSuspicionCount;
     }
 
     /// The total shard uptime, in nanoseconds.
-    public long up() {
-        return up;
+    public long uptimeNanos() {
+        return uptimeNanos;
     }
 
     /// P_A: the fraction of the uptime in which shards were considered healthy.
     public double accuracy() {
-        return up == 0 ? 1 : (double) trusted / up;
+        return uptimeNanos == 0 ? 1 : (double) trustedNanos / uptimeNanos;
     }
 
     /// λ_M: the rate of false suspicions per shard uptime.
-    public Frequency rate() {
-        return new Frequency(begun, up / 1000);
+    public Frequency mistakeRate() {
+        return new Frequency(falseSuspicionCount, uptimeNanos / 1000);
     }
 
     /// The state of one (controller, shard) pair while the trace is replayed.
@@ -115,97 +117,97 @@ public final class DetectorQuality {
         private boolean isDown;
         private boolean isSuspected;
         private long onset = NEVER;
-        private long detected = NEVER;
-        private long mistaken = NEVER;
+        private long detectionNanos = NEVER;
+        private long mistakeSince = NEVER;
 
         Pair(long since) {
             this.since = since;
         }
 
-        private void pass(long now) {
+        private void advanceTo(long now) {
             if (!isDown) {
-                quality.up += now - since;
-                quality.trusted += isSuspected ? 0 : now - since;
+                quality.uptimeNanos += now - since;
+                quality.trustedNanos += isSuspected ? 0 : now - since;
             }
             since = now;
         }
 
-        void down(long now) {
-            pass(now);
+        void onShardDown(long now) {
+            advanceTo(now);
             if (isDown) {
                 return;
             }
             isDown = true;
-            if (mistaken != NEVER) {
-                quality.mistakes.cut(now - mistaken);
-                mistaken = NEVER;
+            if (mistakeSince != NEVER) {
+                quality.mistakeDurations.cut(now - mistakeSince);
+                mistakeSince = NEVER;
             }
             onset = now;
-            detected = isSuspected ? 0 : NEVER;
+            detectionNanos = isSuspected ? 0 : NEVER;
         }
 
-        void up(long now) {
-            pass(now);
-            settle(now);
+        void onShardUp(long now) {
+            advanceTo(now);
+            recordDetection(now);
             isDown = false;
         }
 
-        private void settle(long now) {
+        private void recordDetection(long now) {
             if (onset != NEVER) {
-                if (detected == NEVER) {
-                    quality.detection.cut(now - onset);
+                if (detectionNanos == NEVER) {
+                    quality.detectionTimes.cut(now - onset);
                 } else {
-                    quality.detection.whole(detected);
+                    quality.detectionTimes.addComplete(detectionNanos);
                 }
                 onset = NEVER;
-                detected = NEVER;
+                detectionNanos = NEVER;
             }
         }
 
         /// @param began the start of the fault behind the change, or `now` for a false suspicion
-        void believed(StatusChanged change, long now, long began) {
-            pass(now);
+        void onStatusChanged(StatusChanged change, long now, long began) {
+            advanceTo(now);
             isSuspected = change.to() != PartitionStatus.HEALTHY;
             switch (change.to()) {
-                case SUSPECTED -> suspected(now, began);
+                case SUSPECTED -> onSuspected(now, began);
                 case FAILED -> {}
-                case HEALTHY -> trusted(change, now);
+                case HEALTHY -> onTrusted(change, now);
             }
         }
 
-        private void suspected(long now, long began) {
+        private void onSuspected(long now, long began) {
             if (isDown) {
-                detected = now - onset;
+                detectionNanos = now - onset;
             } else if (began < now) {
                 // A scripted fault.
                 onset = began;
-                detected = now - began;
+                detectionNanos = now - began;
             } else {
-                mistaken = now;
-                quality.begun++;
+                mistakeSince = now;
+                quality.falseSuspicionCount++;
             }
         }
 
-        private void trusted(StatusChanged change, long now) {
-            if (mistaken != NEVER) {
-                quality.mistakes.whole(now - mistaken);
-                mistaken = NEVER;
+        private void onTrusted(StatusChanged change, long now) {
+            if (mistakeSince != NEVER) {
+                quality.mistakeDurations.addComplete(now - mistakeSince);
+                mistakeSince = NEVER;
             } else if (!isDown) {
-                settle(now);
+                recordDetection(now);
             } else if (change.reason() == StatusReason.RECOVERED
                     || change.reason() == StatusReason.OPERATOR) {
-                settle(now);
+                recordDetection(now);
                 onset = now;
             } else {
-                detected = NEVER;
+                detectionNanos = NEVER;
             }
         }
 
-        DetectorQuality over(long end) {
-            pass(end);
-            settle(end);
-            if (mistaken != NEVER) {
-                quality.mistakes.cut(end - mistaken);
+        DetectorQuality finish(long end) {
+            advanceTo(end);
+            recordDetection(end);
+            if (mistakeSince != NEVER) {
+                quality.mistakeDurations.cut(end - mistakeSince);
             }
             return quality;
         }

@@ -21,20 +21,21 @@ final class DowntimeMetrics {
     private DowntimeMetrics() {}
 
     /// How long members that stopped themselves served no client.
-    static Supplier<Samples> absence(Sieve sieve) {
+    static Supplier<Samples> selfStopDowntime(Sieve sieve) {
         var away = new IntervalTracker<NodeId>(sieve, (node, _) -> sieve.is(Tag.NODE, node));
         var course = sieve.course();
         course.on(SelfStopped.class)
                 .then((entry, stopped) -> {
-                    if (isAway(stopped.reaction())) {
-                        away.be(stopped.node(), true, entry);
+                    if (stopsServing(stopped.reaction())) {
+                        away.update(stopped.node(), true, entry);
                     }
                 });
-        course.on(MemberReturned.class).then((entry, back) -> away.be(back.node(), false, entry));
+        course.on(MemberReturned.class)
+                .then((entry, back) -> away.update(back.node(), false, entry));
         return away;
     }
 
-    private static boolean isAway(Reaction reaction) {
+    private static boolean stopsServing(Reaction reaction) {
         return switch (reaction) {
             case REFUSE_ALL, PAUSE, EXIT -> true;
             case REFUTE, STEP_DOWN, REFUSE_WRITES -> false;
@@ -42,7 +43,7 @@ final class DowntimeMetrics {
     }
 
     /// Measures how long no shard was running a job.
-    static Supplier<Samples> jobs(Sieve sieve) {
+    static Supplier<Samples> jobDowntime(Sieve sieve) {
         var idle = new IntervalTracker<String>(sieve, (_, _) -> true);
         Map<String, Integer> doing = new HashMap<>(); // looked up, never iterated
         var course = sieve.course();
@@ -50,27 +51,27 @@ final class DowntimeMetrics {
                 .then((entry, stopped) -> {
                     // Initially, one shard runs each job.
                     if (doing.merge(stopped.job(), 0, (some, _) -> some - 1) == 0) {
-                        idle.be(stopped.job(), true, entry);
+                        idle.update(stopped.job(), true, entry);
                     }
                 });
         course.on(JobStarted.class)
                 .then((entry, started) -> {
                     doing.merge(started.job(), 2, (some, _) -> some + 1);
-                    idle.be(started.job(), false, entry);
+                    idle.update(started.job(), false, entry);
                 });
         return idle;
     }
 
     /// Measures, from poll to poll, how long a monitor reported the system as not healthy. A period
     /// that lasts to the end of the run is omitted.
-    static Supplier<Samples> unhealthy(Sieve sieve) {
+    static Supplier<Samples> unhealthyDurations(Sieve sieve) {
         var samples = new Samples();
         var spell = new Spell();
         var course = sieve.course();
         course.on(HealthSampled.class)
                 .then((entry, sample) -> {
                     if (sample.level() != HealthLevel.HEALTHY) {
-                        spell.go(entry.time(), sample.level());
+                        spell.update(entry.time(), sample.level());
                     } else if (spell.since != null) {
                         if (sieve.takes(entry) && sieve.is(Tag.LEVEL, spell.worst)) {
                             samples.add(entry.time().since(spell.since).toNanos());
@@ -86,7 +87,7 @@ final class DowntimeMetrics {
         SimTime since;
         HealthLevel worst;
 
-        void go(SimTime now, HealthLevel level) {
+        void update(SimTime now, HealthLevel level) {
             boolean isNew = since == null;
             since = isNew ? now : since;
             worst = isNew || level.compareTo(worst) > 0 ? level : worst;

@@ -20,11 +20,11 @@ final class EventMetricBuilder<T> {
     private final Class<T> kind;
     private final List<Tag> tags;
     private final List<Test<T>> tests = new ArrayList<>();
-    private Predicate<T> counts; // null if all count
+    private Predicate<T> filter; // null if all count
 
     @FunctionalInterface
     private interface Test<T> {
-        boolean takes(Sieve sieve, Trace.Entry entry, T seen);
+        boolean matches(Sieve sieve, Trace.Entry entry, T seen);
     }
 
     private EventMetricBuilder(Class<T> kind, List<Tag> tags, Test<T> test) {
@@ -48,20 +48,20 @@ final class EventMetricBuilder<T> {
 
     /// Keeps only the observations that match the predicate.
     EventMetricBuilder<T> when(Predicate<T> counts) {
-        this.counts = counts;
+        this.filter = counts;
         return this;
     }
 
     /// Declares tags whose values are derived from the state of the run.
-    EventMetricBuilder<T> by(Tag... more) {
+    EventMetricBuilder<T> taggedBy(Tag... more) {
         tags.addAll(List.of(more));
         return this;
     }
 
     /// Declares a tag whose value is read from the observation.
-    EventMetricBuilder<T> by(Tag tag, Function<T, ?> value) {
+    EventMetricBuilder<T> taggedBy(Tag tag, Function<T, ?> value) {
         tests.add((sieve, _, seen) -> sieve.is(tag, value.apply(seen)));
-        return by(tag);
+        return taggedBy(tag);
     }
 
     /// Counts the observations.
@@ -84,34 +84,34 @@ final class EventMetricBuilder<T> {
                         List.copyOf(tags),
                         sieve -> {
                             var sum = new long[1];
-                            read(sieve, adding.apply(sum));
+                            subscribe(sieve, adding.apply(sum));
                             return () -> new Tally(sum[0]);
                         })
-                .of(kind);
+                .requiring(kind);
     }
 
     /// Samples a duration from each observation.
-    MetricDefinition<Samples> span(Function<T, Duration> span) {
+    MetricDefinition<Samples> sampleDuration(Function<T, Duration> span) {
         return MetricDefinition.latency(
                         List.copyOf(tags),
                         sieve -> {
                             var samples = new Samples();
-                            read(sieve, seen -> samples.add(span.apply(seen).toNanos()));
+                            subscribe(sieve, seen -> samples.add(span.apply(seen).toNanos()));
                             return () -> samples;
                         })
-                .of(kind);
+                .requiring(kind);
     }
 
-    private void read(Sieve sieve, Consumer<T> reader) {
+    private void subscribe(Sieve sieve, Consumer<T> reader) {
         var all = sieve.course().on(kind);
-        if (sieve.isWhole() && counts == null) {
+        if (sieve.isWhole() && filter == null) {
             all.then((_, seen) -> reader.accept(seen)); // of most there are many
             return;
         }
         all.then((entry, seen) -> {
-            if ((counts == null || counts.test(seen))
+            if ((filter == null || filter.test(seen))
                     && (sieve.isWhole()
-                            || tests.stream().allMatch(it -> it.takes(sieve, entry, seen)))) {
+                            || tests.stream().allMatch(it -> it.matches(sieve, entry, seen)))) {
                 reader.accept(seen);
             }
         });

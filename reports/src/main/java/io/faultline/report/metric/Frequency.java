@@ -12,29 +12,29 @@ import java.util.OptionalDouble;
 public record Frequency(long count, long micros) implements Measurement {
 
     private static final double CONFIDENCE = 0.95;
-    private static final double MICROS_A_DAY = 86_400e6;
+    private static final double MICROS_PER_DAY = 86_400e6;
 
     /// Returns the events per day.
-    public double aDay() {
-        return aDay(count);
+    public double perDay() {
+        return perDay(count);
     }
 
     /// Returns the lower 95% confidence bound per day, assuming a constant rate.
-    public double leastADay() {
-        return count == 0 ? 0 : aDay(quantile(2.0 * count, 1 - CONFIDENCE));
+    public double lowerBoundPerDay() {
+        return count == 0 ? 0 : perDay(quantile(2.0 * count, 1 - CONFIDENCE));
     }
 
     /// Returns the upper 95% confidence bound per day; with no events, this is the rule of three.
-    public double mostADay() {
-        return aDay(quantile(2.0 * count + 2, CONFIDENCE));
+    public double upperBoundPerDay() {
+        return perDay(quantile(2.0 * count + 2, CONFIDENCE));
     }
 
     private static double quantile(double degrees, double share) {
         return new ChiSquaredDistribution(degrees).inverseCumulativeProbability(share) / 2;
     }
 
-    private double aDay(double count) {
-        return count / micros * MICROS_A_DAY;
+    private double perDay(double count) {
+        return count / micros * MICROS_PER_DAY;
     }
 
     @Override
@@ -46,6 +46,6 @@ public record Frequency(long count, long micros) implements Measurement {
     public OptionalDouble value(Statistic statistic) {
         return isEmpty() || statistic != Statistic.Plain.VALUE
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(aDay());
+                : OptionalDouble.of(perDay());
     }
 }

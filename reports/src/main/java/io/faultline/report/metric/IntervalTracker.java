@@ -17,31 +17,31 @@ import java.util.function.Supplier;
 final class IntervalTracker<K> implements Supplier<Samples> {
 
     private final Sieve sieve;
-    private final BiPredicate<K, Trace.Entry> which;
-    private final Samples over = new Samples();
-    private final Map<K, Trace.Entry> begun = new LinkedHashMap<>();
-    private boolean countsInstants = true;
+    private final BiPredicate<K, Trace.Entry> filter;
+    private final Samples closedIntervals = new Samples();
+    private final Map<K, Trace.Entry> openSince = new LinkedHashMap<>();
+    private boolean includesZeroLength = true;
 
-    /// @param which selects intervals by their key and the trace entry that opened them
-    IntervalTracker(Sieve sieve, BiPredicate<K, Trace.Entry> which) {
+    /// @param filter selects intervals by their key and the trace entry that opened them
+    IntervalTracker(Sieve sieve, BiPredicate<K, Trace.Entry> filter) {
         this.sieve = sieve;
-        this.which = which;
+        this.filter = filter;
     }
 
     /// Omits zero-length intervals.
-    IntervalTracker<K> lasting() {
-        countsInstants = false;
+    IntervalTracker<K> omitZeroLength() {
+        includesZeroLength = false;
         return this;
     }
 
     /// Records whether the condition holds for a key from this entry on.
-    void be(K of, boolean so, Trace.Entry entry) {
+    void update(K of, boolean so, Trace.Entry entry) {
         if (so) {
-            begun.putIfAbsent(of, entry);
+            openSince.putIfAbsent(of, entry);
         } else {
-            var since = begun.remove(of);
+            var since = openSince.remove(of);
             if (since != null) {
-                add(over, of, since, entry.time());
+                add(closedIntervals, of, since, entry.time());
             }
         }
     }
@@ -49,15 +49,15 @@ final class IntervalTracker<K> implements Supplier<Samples> {
     /// Returns the durations so far, including those of open intervals.
     @Override
     public Samples get() {
-        var all = Samples.merge(List.of(over));
-        begun.forEach((of, since) -> add(all, of, since, sieve.now()));
+        var all = Samples.merge(List.of(closedIntervals));
+        openSince.forEach((of, since) -> add(all, of, since, sieve.now()));
         return all;
     }
 
     private void add(Samples to, K of, Trace.Entry since, SimTime until) {
         if (sieve.takes(until)
-                && which.test(of, since)
-                && (countsInstants || until.isAfter(since.time()))) {
+                && filter.test(of, since)
+                && (includesZeroLength || until.isAfter(since.time()))) {
             to.add(until.since(since.time()).toNanos());
         }
     }

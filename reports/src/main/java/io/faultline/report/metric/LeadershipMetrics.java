@@ -46,7 +46,7 @@ final class LeadershipMetrics {
     }
 
     /// Counts how often leadership passed to a different member.
-    static Supplier<Tally> changes(Sieve sieve) {
+    static Supplier<Tally> leaderChanges(Sieve sieve) {
         var count = new long[1];
         var last = new NodeId[1];
         var course = sieve.course();
@@ -81,11 +81,11 @@ final class LeadershipMetrics {
 
     /// Measures leaderless time: from the start of the run, or the actual start of the fault that
     /// removes the leader, until a majority follows a new leader or the old one is back.
-    static Supplier<Samples> leaderless(Sieve sieve) {
+    static Supplier<Samples> leaderlessTime(Sieve sieve) {
         var gap = new Gap(sieve);
         var leaders = sieve.course().leaders();
-        leaders.onChange(entry -> gap.see(entry, leaders.leader().isPresent()));
-        return gap::soFar;
+        leaders.onChange(entry -> gap.update(entry, leaders.leader().isPresent()));
+        return gap::snapshot;
     }
 
     /// Tracks the current leaderless period. Every run starts in one.
@@ -93,27 +93,27 @@ final class LeadershipMetrics {
         private final Sieve sieve;
         private final Samples samples = new Samples();
         private SimTime since = SimTime.ZERO;
-        private boolean isReal;
+        private boolean isCounted;
 
         Gap(Sieve sieve) {
             this.sieve = sieve;
         }
 
-        void see(Trace.Entry entry, boolean isLed) {
-            isReal |= since != null && entry.what() instanceof ElectionObserved;
+        void update(Trace.Entry entry, boolean isLed) {
+            isCounted |= since != null && entry.what() instanceof ElectionObserved;
             if (isLed && since != null) {
                 add(samples, entry.time());
                 since = null;
-                isReal = false;
+                isCounted = false;
             } else if (!isLed && since == null) {
                 since = entry.time();
-                isReal = true;
+                isCounted = true;
             }
         }
 
-        Samples soFar() {
+        Samples snapshot() {
             var all = Samples.merge(List.of(samples));
-            if (isReal) {
+            if (isCounted) {
                 add(all, sieve.now());
             }
             return all;
@@ -132,15 +132,15 @@ final class LeadershipMetrics {
         var course = sieve.course();
         course.on(EntryCommitted.class)
                 .then((entry, _) -> {
-                    gaps.be(EntryCommitted.class, false, entry);
-                    gaps.be(EntryCommitted.class, true, entry);
+                    gaps.update(EntryCommitted.class, false, entry);
+                    gaps.update(EntryCommitted.class, true, entry);
                 });
         return gaps;
     }
 
     /// Measures the time from the first installation of a view to the first installation of the
     /// next. The last view is omitted.
-    static Supplier<Samples> views(Sieve sieve) {
+    static Supplier<Samples> viewLifetimes(Sieve sieve) {
         var samples = new Samples();
         var last = new Newest();
         var course = sieve.course();

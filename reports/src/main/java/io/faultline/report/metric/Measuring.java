@@ -67,7 +67,7 @@ public final class Measuring {
         if (!hasCalls(latency, frame)) {
             return;
         }
-        ProgramMetrics.ofCalls().forEach(metric -> add(new Part(metric, Map.of()), frame));
+        ProgramMetrics.callMetrics().forEach(metric -> add(new Part(metric, Map.of()), frame));
         for (var tag : List.of(Tag.OPERATION, Tag.DURING)) {
             tag.choices().stream()
                     .map(value -> new Part(latency.metric(), Map.of(tag, value)))
@@ -95,7 +95,7 @@ public final class Measuring {
     }
 
     private boolean hasCalls(Part part, Frame frame) {
-        return calls.invoked(Sieve.of(part.tags(), course(part), frame, calls))
+        return calls.callsInvokedInPhase(Sieve.of(part.tags(), course(part), frame, calls))
                 .findAny()
                 .isPresent();
     }

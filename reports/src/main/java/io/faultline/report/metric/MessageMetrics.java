@@ -15,14 +15,14 @@ final class MessageMetrics {
 
     static Supplier<Tally> delivered(Sieve sieve) {
         var count = new long[1];
-        on(sieve, (many, _) -> count[0] += many);
+        onDelivery(sieve, (many, _) -> count[0] += many);
         return () -> new Tally(count[0]);
     }
 
     /// Samples message delays. Each aggregated message counts with the mean delay of its second.
     static Supplier<Samples> delays(Sieve sieve) {
         var samples = new Samples();
-        on(
+        onDelivery(
                 sieve,
                 (many, delay) -> {
                     for (int i = 0; i < many; i++) {
@@ -32,7 +32,7 @@ final class MessageMetrics {
         return () -> samples;
     }
 
-    private static void on(Sieve sieve, BiConsumer<Integer, Duration> reader) {
+    private static void onDelivery(Sieve sieve, BiConsumer<Integer, Duration> reader) {
         var course = sieve.course();
         course.on(MessageDelivered.class)
                 .then((entry, it) -> {

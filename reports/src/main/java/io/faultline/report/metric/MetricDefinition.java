@@ -38,7 +38,8 @@ record MetricDefinition<M extends Measurement>(
         return new MetricDefinition<>(Family.PEAK, tags, begin);
     }
 
-    static MetricDefinition<Ratio> share(List<Tag> tags, Function<Sieve, Supplier<Ratio>> begin) {
+    static MetricDefinition<Ratio> fraction(
+            List<Tag> tags, Function<Sieve, Supplier<Ratio>> begin) {
         return new MetricDefinition<>(Family.SHARE, tags, begin);
     }
 
@@ -48,11 +49,11 @@ record MetricDefinition<M extends Measurement>(
     }
 
     /// Restricts the metric to runs that contain observations of this type.
-    MetricDefinition<M> of(Class<?> kind) {
+    MetricDefinition<M> requiring(Class<?> kind) {
         return new MetricDefinition<>(family, tags, kind, begin, isDrawn);
     }
 
-    MetricDefinition<M> undrawn() {
+    MetricDefinition<M> withoutChart() {
         return new MetricDefinition<>(family, tags, kind, begin, false);
     }
 }

@@ -2,10 +2,10 @@ package io.faultline.report.metric;
 
 import static io.faultline.report.metric.EventMetricBuilder.each;
 import static io.faultline.report.metric.MetricDefinition.count;
+import static io.faultline.report.metric.MetricDefinition.fraction;
 import static io.faultline.report.metric.MetricDefinition.latency;
 import static io.faultline.report.metric.MetricDefinition.peak;
 import static io.faultline.report.metric.MetricDefinition.rate;
-import static io.faultline.report.metric.MetricDefinition.share;
 import static io.faultline.report.metric.Tag.ABORT;
 import static io.faultline.report.metric.Tag.BRAKE;
 import static io.faultline.report.metric.Tag.BY;
@@ -107,28 +107,31 @@ public enum Metrics implements Metric {
     SUSPICION_LATENCY(
             "time from the actual start of a fault to SUSPECTED; excludes false suspicions, which"
                     + " false.suspicions counts",
-            latency(Tag.and(OF_FAULT, SUSPICION, BY), DetectionMetrics::suspicion)),
+            latency(Tag.and(OF_FAULT, SUSPICION, BY), DetectionMetrics::suspicionLatency)),
     PERMANENT_SUSPICION_LATENCY(
             "time from the actual start of a fault to the last SUSPECTED before the shard is up"
                     + " again or restored (0 if it was already suspected); excludes suspicions"
                     + " withdrawn during the outage",
-            latency(Tag.and(OF_FAULT, SUSPICION, BY), PermanentSuspicion::begin).undrawn()),
+            latency(Tag.and(OF_FAULT, SUSPICION, BY), PermanentSuspicion::subscribe)
+                    .withoutChart()),
     CONFIRMATION_LATENCY(
             "time from SUSPECTED to FAILED, including false positives; excludes withdrawn"
                     + " suspicions",
-            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::confirmation).undrawn()),
+            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::confirmationLatency)
+                    .withoutChart()),
     DETECTION_LATENCY(
             "time from the actual start of a fault to FAILED; excludes false positives, which"
                     + " false.failures counts",
-            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::failure)),
+            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::failureLatency)),
     MISTAKE_DURATION(
             "time from a false suspicion until the shard is considered healthy again or actually"
                     + " goes down; excludes false suspicions still open at the end of the run",
-            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakes)),
+            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakeDurations)),
     MISTAKE_RECURRENCE(
             "time between the starts of consecutive false suspicions of the same shard; excludes"
                     + " the time before the first and after the last",
-            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::recurrence).undrawn()),
+            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakeRecurrence)
+                    .withoutChart()),
     RECOVERY_LATENCY(
             "time from FAILED to HEALTHY, through a recovery or an operator, including all waits,"
                 + " pauses and failed attempts; excludes shards still failed at the end of the run."
@@ -139,30 +142,33 @@ public enum Metrics implements Metric {
             "time from the admission of a recovery until it acquires a permit; excludes recoveries"
                     + " that give up waiting",
             each(LockGranted.class, LockGranted::partition)
-                    .by(FAULT, BY)
-                    .span(LockGranted::waited)),
+                    .taggedBy(FAULT, BY)
+                    .sampleDuration(LockGranted::waited)),
     PHASE_DETECTING(
-            "time that a recovery attempt spends in DETECTING", phase(RecoveryPhase.DETECTING)),
+            "time that a recovery attempt spends in DETECTING",
+            phaseLatency(RecoveryPhase.DETECTING)),
     PHASE_REDISTRIBUTING(
             "time that a recovery attempt spends in REDISTRIBUTING",
-            phase(RecoveryPhase.REDISTRIBUTING)),
+            phaseLatency(RecoveryPhase.REDISTRIBUTING)),
     PHASE_REBALANCING(
-            "time that a recovery attempt spends in REBALANCING", phase(RecoveryPhase.REBALANCING)),
+            "time that a recovery attempt spends in REBALANCING",
+            phaseLatency(RecoveryPhase.REBALANCING)),
     PHASE_VALIDATING(
-            "time that a recovery attempt spends in VALIDATING", phase(RecoveryPhase.VALIDATING)),
+            "time that a recovery attempt spends in VALIDATING",
+            phaseLatency(RecoveryPhase.VALIDATING)),
     DRAIN_TIME(
             "time from pausing operations until none is in flight; excludes pauses that time out"
                     + " first",
-            each(Quiesced.class).by(BY).span(Quiesced::waited).undrawn()),
+            each(Quiesced.class).taggedBy(BY).sampleDuration(Quiesced::waited).withoutChart()),
     PAUSE_DURATION(
             "time from pausing operations until they resume (overlapping recoveries share one"
                     + " pause); excludes a pause still in progress at the end of the run",
-            each(Resumed.class).by(BY).span(Resumed::paused)),
+            each(Resumed.class).taggedBy(BY).sampleDuration(Resumed::paused)),
     BARRIER_COMPLETION(
             "time from the first to the last arrival in a barrier round or, with a polling barrier,"
                 + " to the poll that sees the last arrival; excludes rounds that break or continue"
                 + " without a shard",
-            each(RoundCompleted.class, RoundCompleted::last).span(RoundCompleted::took)),
+            each(RoundCompleted.class, RoundCompleted::last).sampleDuration(RoundCompleted::took)),
     MESSAGE_DELAY(
             "time from sending a message until it arrives; excludes lost messages",
             latency(OF_MESSAGE, MessageMetrics::delays)),
@@ -170,154 +176,179 @@ public enum Metrics implements Metric {
             "time from an operation's arrival at its shard until it completes, including queueing;"
                     + " excludes rejected and lost operations",
             each(OperationCompleted.class, OperationCompleted::partition)
-                    .span(OperationCompleted::latency)),
+                    .sampleDuration(OperationCompleted::latency)),
     UNHEALTHY_DURATION(
             "time from a monitor poll that finds a problem to the next poll that finds none;"
                     + " excludes problems that last until the end of the run",
-            latency(Tag.and(OF_RUN, LEVEL), DowntimeMetrics::unhealthy).of(HealthSampled.class)),
+            latency(Tag.and(OF_RUN, LEVEL), DowntimeMetrics::unhealthyDurations)
+                    .requiring(HealthSampled.class)),
     DUAL_PRIMARY(
             "time during which two handlers that cannot reach each other both have a quorum and"
                 + " each has given up on a shard that the other has not, up to the end of the run;"
                 + " excludes handlers on nodes that are down",
             latency(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::dualPrimary)
-                    .of(HandlerPlaced.class)),
+                    .requiring(HandlerPlaced.class)),
     LEADERLESS_DURATION(
             "time from the start of the run, or from when the leader actually goes down or loses"
                     + " its majority, until a majority follows a live leader or the run ends; not"
                     + " measured in runs without elections",
-            latency(OF_RUN, LeadershipMetrics::leaderless).of(ElectionObserved.class)),
+            latency(OF_RUN, LeadershipMetrics::leaderlessTime).requiring(ElectionObserved.class)),
     HANDOVER_DURATION(
             "time from a member's election until it has the state it needs to act as leader;"
                     + " excludes leaders that step down first",
-            each(LeaderReady.class).by(NODE, LeaderReady::node).span(LeaderReady::took)),
+            each(LeaderReady.class)
+                    .taggedBy(NODE, LeaderReady::node)
+                    .sampleDuration(LeaderReady::took)),
     VIEW_DURATION(
             "time from the first installation of a membership view, or the start of the run, to the"
                     + " first installation of the next view; excludes the last view",
-            latency(OF_RUN, LeadershipMetrics::views).of(ViewObserved.class).undrawn()),
+            latency(OF_RUN, LeadershipMetrics::viewLifetimes)
+                    .requiring(ViewObserved.class)
+                    .withoutChart()),
     ABSENCE_DURATION(
             "time from when a member starts rejecting all operations, pauses itself or exits until"
                     + " it returns or the run ends",
-            latency(Tag.and(OF_RUN, NODE), DowntimeMetrics::absence).of(MemberObserved.class)),
+            latency(Tag.and(OF_RUN, NODE), DowntimeMetrics::selfStopDowntime)
+                    .requiring(MemberObserved.class)),
     REQUEST_LATENCY(
             "time from when a client is ready to send a request until it receives the response,"
                     + " including all retries; excludes failed requests",
-            each(RequestAnswered.class, RequestAnswered::partition).span(RequestAnswered::latency)),
+            each(RequestAnswered.class, RequestAnswered::partition)
+                    .sampleDuration(RequestAnswered::latency)),
     BREAKER_DURATION(
             "time from when a client circuit breaker opens until it closes or the run ends,"
                     + " including trial requests in between",
-            latency(OF_PARTITION, RequestMetrics::breakers).of(RequestObserved.class).undrawn()),
+            latency(OF_PARTITION, RequestMetrics::breakerOpenTime)
+                    .requiring(RequestObserved.class)
+                    .withoutChart()),
     ORPHANED_TIME(
             "time from when a bucket's owner becomes unavailable until an available shard serves"
                 + " the bucket under the latest assignment, or the run ends; excludes zero-length"
                 + " gaps",
-            latency(OF_RUN, OwnershipMetrics::orphaned).of(BucketObserved.class)),
+            latency(OF_RUN, OwnershipMetrics::unservedTime).requiring(BucketObserved.class)),
     STALE_TIME(
             "time from when a shard takes over a bucket that another still serves until the old"
                     + " owner stops serving it or the run ends; excludes owners that are down or"
                     + " paused",
-            latency(OF_RUN, OwnershipMetrics::stale).of(BucketObserved.class)),
+            latency(OF_RUN, OwnershipMetrics::staleServingTime).requiring(BucketObserved.class)),
     UNDER_REPLICATED_TIME(
             "time from when a controller gives up on a replica of a bucket until the bucket has its"
                     + " initial number of replicas again or the run ends",
-            latency(Tag.and(OF_RUN, BY), OwnershipMetrics::underReplicated)
-                    .of(BucketObserved.class)),
+            latency(Tag.and(OF_RUN, BY), OwnershipMetrics::underReplicatedTime)
+                    .requiring(BucketObserved.class)),
     WRITES_LOST(
             "time from the last write that a bucket's new owner has to the last write before the"
                 + " takeover, assuming that clients write continuously; excludes owners that have"
                 + " every write",
-            latency(OF_RUN, OwnershipMetrics::writesLost).of(BucketObserved.class).undrawn()),
+            latency(OF_RUN, OwnershipMetrics::lostWriteWindow)
+                    .requiring(BucketObserved.class)
+                    .withoutChart()),
     STATE_LOST(
             "recovery point: time from the capture of the checkpoint that a shard restores, or from"
                 + " its previous restore of that checkpoint, to the crash; excludes shards whose"
                 + " state is never restored",
             each(StateRestored.class, StateRestored::partition)
-                    .span(StateRestored::lost)
-                    .undrawn()),
+                    .sampleDuration(StateRestored::lost)
+                    .withoutChart()),
     RESTORE_TIME(
             "recovery time: time from a crash until the shard's state is restored; excludes shards"
                     + " whose state is never restored",
             each(StateRestored.class, StateRestored::partition)
-                    .span(StateRestored::after)
-                    .undrawn()),
+                    .sampleDuration(StateRestored::after)
+                    .withoutChart()),
     CHECKPOINT_DURATION(
             "time from capturing a checkpoint until it is durable; excludes checkpoints that never"
                     + " become durable",
             each(CheckpointWritten.class, CheckpointWritten::partition)
-                    .span(CheckpointWritten::took)
-                    .undrawn()),
+                    .sampleDuration(CheckpointWritten::took)
+                    .withoutChart()),
     MIGRATION_LATENCY(
             "time from when a shard is asked to hand over a bucket until it knows that all"
                     + " participants have completed the handover; excludes aborted and unfinished"
                     + " migrations",
-            each(MigrationFinished.class, MigrationFinished::from).span(MigrationFinished::took)),
+            each(MigrationFinished.class, MigrationFinished::from)
+                    .sampleDuration(MigrationFinished::took)),
     IN_DOUBT_TIME(
             "time from when a shard promises to take part in a migration until it learns the"
                     + " outcome or the run ends",
-            latency(OF_PARTITION, OwnershipMetrics::inDoubt).of(MigrationObserved.class)),
+            latency(OF_PARTITION, OwnershipMetrics::inDoubtTime)
+                    .requiring(MigrationObserved.class)),
     WRITE_LATENCY(
             "time from when a client writes a key until enough replicas have acknowledged the"
                     + " write; excludes failed writes",
-            each(KeyWritten.class).span(KeyWritten::latency).undrawn()),
+            each(KeyWritten.class).sampleDuration(KeyWritten::latency).withoutChart()),
     READ_LATENCY(
             "time from when a client reads a key until enough replicas have responded; excludes"
                     + " failed reads",
-            each(KeyRead.class).span(KeyRead::latency).undrawn()),
+            each(KeyRead.class).sampleDuration(KeyRead::latency).withoutChart()),
     REPLICATION_LAG(
             "time from writing a key until a replica has the write, per replica; excludes replicas"
                     + " that never receive it or receive a newer write first",
-            each(VersionStored.class, VersionStored::partition).span(VersionStored::lag).undrawn()),
+            each(VersionStored.class, VersionStored::partition)
+                    .sampleDuration(VersionStored::lag)
+                    .withoutChart()),
     READ_STALENESS(
             "time from the acknowledgement of a write to the start of a read that returns an older"
                     + " one; excludes reads that return the latest write",
-            each(KeyRead.class).when(read -> read.missed() > 0).span(KeyRead::stale).undrawn()),
+            each(KeyRead.class)
+                    .when(read -> read.missed() > 0)
+                    .sampleDuration(KeyRead::stale)
+                    .withoutChart()),
     SLICE_WAIT(
             "time from when a shard finishes a slice until it starts the next; excludes slices"
                     + " after which it does not have to wait",
-            each(SliceAwaited.class, SliceAwaited::partition).span(SliceAwaited::waited)),
+            each(SliceAwaited.class, SliceAwaited::partition).sampleDuration(SliceAwaited::waited)),
     INCIDENT_DURATION(
             "time from when a peer detects a problem with other peers until it sees that a remedy"
                     + " has worked; excludes abandoned and unfinished incidents",
             each(IncidentSolved.class)
-                    .by(NODE, IncidentSolved::peer)
-                    .by(REMEDY, IncidentSolved::remedy)
-                    .span(IncidentSolved::took)),
+                    .taggedBy(NODE, IncidentSolved::peer)
+                    .taggedBy(REMEDY, IncidentSolved::remedy)
+                    .sampleDuration(IncidentSolved::took)),
     JOB_DOWNTIME(
             "time from when no shard is running a job until one runs it again or the run ends",
-            latency(OF_RUN, DowntimeMetrics::jobs).of(JobObserved.class).undrawn()),
+            latency(OF_RUN, DowntimeMetrics::jobDowntime)
+                    .requiring(JobObserved.class)
+                    .withoutChart()),
     SEPARATION_DURATION(
             "time from when a peer continues without other peers, as part of the majority, until it"
                 + " has heard from all of them or the run ends; excludes peers that wait for the"
                 + " others, which incident.duration covers",
-            latency(Tag.and(OF_RUN, NODE), PeerMetrics::separations).of(PeerObserved.class)),
+            latency(Tag.and(OF_RUN, NODE), PeerMetrics::exclusionTime)
+                    .requiring(PeerObserved.class)),
     RIVAL_MAJORITIES(
             "time from when two peers continue without each other, each as part of a majority,"
                     + " until no such pair remains or the run ends",
-            latency(OF_RUN, PeerMetrics::rivals).of(PeerObserved.class)),
+            latency(OF_RUN, PeerMetrics::splitBrainTime).requiring(PeerObserved.class)),
     CATCH_UP_DURATION(
             "time from when a peer notices that other peers may have a different log until it has"
                     + " their log; excludes peers that already have it",
-            each(LogCaughtUp.class).by(NODE, LogCaughtUp::peer).span(LogCaughtUp::took)),
+            each(LogCaughtUp.class)
+                    .taggedBy(NODE, LogCaughtUp::peer)
+                    .sampleDuration(LogCaughtUp::took)),
     COMMIT_LATENCY(
             "time from when a leader appends a log entry until a majority has stored it; excludes"
                     + " entries that are never committed",
-            each(EntryCommitted.class).span(EntryCommitted::latency).undrawn()),
+            each(EntryCommitted.class).sampleDuration(EntryCommitted::latency).withoutChart()),
     COMMIT_GAP(
             "time from one log commit, under any leader, until the next commit or the end of the"
                     + " run",
-            latency(OF_RUN, LeadershipMetrics::commitGaps).of(ElectionObserved.class).undrawn()),
+            latency(OF_RUN, LeadershipMetrics::commitGaps)
+                    .requiring(ElectionObserved.class)
+                    .withoutChart()),
     PREDICTION_LEAD(
             "time from when a node starts moving off a machine that is predicted to fail until the"
                     + " machine fails; excludes moves that are not followed by a failure",
-            latency(Tag.and(OF_RUN, NODE), PredictionStatistics::lead)
-                    .of(PredictionObserved.class)
-                    .undrawn()),
+            latency(Tag.and(OF_RUN, NODE), PredictionStatistics::leadTime)
+                    .requiring(PredictionObserved.class)
+                    .withoutChart()),
     FAILURES(
             "times a shard was declared FAILED, including false positives",
             each(StatusChanged.class, StatusChanged::partition)
                     .when(change -> change.to() == PartitionStatus.FAILED)
-                    .by(FAULT)
-                    .by(FAILURE, StatusChanged::reason)
-                    .by(BY)),
+                    .taggedBy(FAULT)
+                    .taggedBy(FAILURE, StatusChanged::reason)
+                    .taggedBy(BY)),
     ATTEMPTS(
             "recovery attempts; an attempt that fails before its first phase is counted when it"
                     + " ends",
@@ -326,30 +357,30 @@ public enum Metrics implements Metric {
             "recovery attempts that succeeded",
             each(AttemptFinished.class, AttemptFinished::partition)
                     .when(AttemptFinished::succeeded)
-                    .by(FAULT, BY)),
+                    .taggedBy(FAULT, BY)),
     RETRIES(
             "failed recovery attempts that were followed by a backoff before a retry",
-            each(RetryScheduled.class, RetryScheduled::partition).by(FAULT, BY)),
+            each(RetryScheduled.class, RetryScheduled::partition).taggedBy(FAULT, BY)),
     INCONSISTENT_RECOVERIES(
             "recovery attempts that succeeded although operations were in flight",
             each(AttemptFinished.class, AttemptFinished::partition)
                     .when(attempt -> attempt.succeeded() && attempt.inconsistent())
-                    .by(FAULT, BY)),
+                    .taggedBy(FAULT, BY)),
     QUEUED(
             "recoveries deferred until there is a quorum (quorum state 2)",
-            each(Observed.Queued.class, Observed.Queued::partition).by(FAULT, BY)),
+            each(Observed.Queued.class, Observed.Queued::partition).taggedBy(FAULT, BY)),
     ESCALATIONS(
             "shards escalated to an operator",
             each(Escalated.class, Escalated::partition)
-                    .by(FAULT)
-                    .by(ESCALATION, Escalated::cause)
-                    .by(BY)),
+                    .taggedBy(FAULT)
+                    .taggedBy(ESCALATION, Escalated::cause)
+                    .taggedBy(BY)),
     QUORUM_LOSSES(
             "failures in quorum state 3, in which even the recoveries in progress would not restore"
                     + " a quorum",
             each(QuorumJudged.class, QuorumJudged::partition)
                     .when(judged -> judged.state() == 3)
-                    .by(FAULT, BY)),
+                    .taggedBy(FAULT, BY)),
     FALSE_SUSPICIONS(
             "times a shard was suspected although it was up and had no scripted fault",
             count(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::falseSuspicions)),
@@ -359,14 +390,14 @@ public enum Metrics implements Metric {
     UNNECESSARY_FAILURES(
             "times an unavailable shard was declared failed but came back by itself before a"
                     + " recovery restored it",
-            count(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::unnecessary)),
+            count(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::unnecessaryFailures)),
     LATE_HEARTBEATS(
             "heartbeats from shards that had been declared failed",
-            each(LateHeartbeat.class, LateHeartbeat::partition).by(FAULT)),
-    PAUSES("times operations were paused for a recovery", each(Paused.class).by(BY)),
+            each(LateHeartbeat.class, LateHeartbeat::partition).taggedBy(FAULT)),
+    PAUSES("times operations were paused for a recovery", each(Paused.class).taggedBy(BY)),
     PAUSE_TIMEOUTS(
             "pauses that timed out before in-flight operations had drained",
-            each(PauseTimedOut.class).by(BY)),
+            each(PauseTimedOut.class).taggedBy(BY)),
     ROUNDS_COMPLETED(
             "barrier rounds that all shards reached in time; attributed to the shard that arrived"
                     + " last",
@@ -376,69 +407,73 @@ public enum Metrics implements Metric {
     MESSAGES_DROPPED(
             "messages that were lost",
             each(MessageDropped.class)
-                    .by(MESSAGE, MessageDropped::message)
-                    .by(FROM, MessageDropped::from)
-                    .by(TO, MessageDropped::to)
-                    .by(LOSS, MessageDropped::cause)),
+                    .taggedBy(MESSAGE, MessageDropped::message)
+                    .taggedBy(FROM, MessageDropped::from)
+                    .taggedBy(TO, MessageDropped::to)
+                    .taggedBy(LOSS, MessageDropped::cause)),
     OPERATIONS_COMPLETED(
             "completed operations", each(OperationCompleted.class, OperationCompleted::partition)),
     OPERATIONS_REJECTED(
             "operations that were rejected or dropped because of a pause or overload",
-            count(OF_PARTITION, RequestMetrics::rejected)),
+            count(OF_PARTITION, RequestMetrics::rejectedOperations)),
     OPERATIONS_LOST(
             "operations that were lost because the node was down or the client was unreachable",
             each(OperationLost.class, OperationLost::partition)),
     ALERTS(
             "exceeded limits, counted at every monitor poll",
-            each(AlertFired.class).by(RULE, AlertFired::rule)),
+            each(AlertFired.class).taggedBy(RULE, AlertFired::rule)),
     ALERTS_RAISED(
             "monitor alerts, each counted once",
-            each(AlertRaised.class).by(RULE, AlertRaised::rule)),
+            each(AlertRaised.class).taggedBy(RULE, AlertRaised::rule)),
     REJOINS(
             "times a shard was asked to rejoin",
-            each(RejoinAsked.class, RejoinAsked::partition).by(FAULT)),
+            each(RejoinAsked.class, RejoinAsked::partition).taggedBy(FAULT)),
     CONFLICTING_RECOVERIES(
             "recoveries that a handler would start (quorum state 1) for a shard that is up and that"
                     + " another, unreachable handler has not given up on",
             count(Tag.and(OF_PARTITION, HANDLER), SplitBrainMetrics::conflicts)
-                    .of(HandlerPlaced.class)),
+                    .requiring(HandlerPlaced.class)),
     VIEW_DISAGREEMENT(
             "times two handlers' views of the shards diverged",
             count(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::disagreements)
-                    .of(HandlerPlaced.class)),
+                    .requiring(HandlerPlaced.class)),
     ELECTIONS(
             "times a member stood for election or, in protocols without voting, became leader",
-            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::elections).of(ElectionObserved.class)),
+            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::elections)
+                    .requiring(ElectionObserved.class)),
     FAILED_ELECTIONS(
             "candidacies that timed out with too few votes",
-            each(ElectionFailed.class).by(NODE, ElectionFailed::node)),
+            each(ElectionFailed.class).taggedBy(NODE, ElectionFailed::node)),
     LEADER_CHANGES(
             "times leadership passed to a different member",
-            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::changes).of(ElectionObserved.class)),
+            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::leaderChanges)
+                    .requiring(ElectionObserved.class)),
     TERMS(
             "terms in which a member was leader or candidate",
-            count(OF_RUN, LeadershipMetrics::terms).of(ElectionObserved.class)),
+            count(OF_RUN, LeadershipMetrics::terms).requiring(ElectionObserved.class)),
     SELF_STOPS(
             "times a member stopped itself because it was declared failed, saw no quorum or lost"
                     + " its lease",
-            each(SelfStopped.class).by(NODE, SelfStopped::node).by(SELF_STOP, SelfStopped::cause)),
+            each(SelfStopped.class)
+                    .taggedBy(NODE, SelfStopped::node)
+                    .taggedBy(SELF_STOP, SelfStopped::cause)),
     HELD_RECOVERIES(
             "recoveries delayed by throttling",
             each(RecoveryHeldBack.class, RecoveryHeldBack::partition)
-                    .by(FAULT)
-                    .by(BRAKE, RecoveryHeldBack::brake)
-                    .by(BY)),
+                    .taggedBy(FAULT)
+                    .taggedBy(BRAKE, RecoveryHeldBack::brake)
+                    .taggedBy(BY)),
     REQUESTS_ANSWERED(
             "requests that received a response in time",
-            each(RequestAnswered.class, RequestAnswered::partition).by(Tag.OPERATION)),
+            each(RequestAnswered.class, RequestAnswered::partition).taggedBy(Tag.OPERATION)),
     REQUESTS_FAILED(
             "requests that failed",
             each(RequestFailed.class, RequestFailed::partition)
-                    .by(GIVING_UP, RequestFailed::cause)
-                    .by(Tag.OPERATION)),
+                    .taggedBy(GIVING_UP, RequestFailed::cause)
+                    .taggedBy(Tag.OPERATION)),
     REQUESTS_SENT(
             "client attempts including retries (the offered load), counted when the request ends",
-            count(OF_PARTITION, RequestMetrics::sent).of(RequestObserved.class)),
+            count(OF_PARTITION, RequestMetrics::attemptCount).requiring(RequestObserved.class)),
     BREAKER_OPENINGS(
             "times a client circuit breaker opened, including reopening after a trial request",
             each(BreakerChanged.class, BreakerChanged::partition)
@@ -458,93 +493,99 @@ public enum Metrics implements Metric {
     KEYS_LOST("keys with no remaining replica", each(KeyLost.class)),
     BUCKETS_DUPLICATED(
             "times two shards started serving the same bucket at once",
-            count(OF_RUN, OwnershipMetrics::duplicated).of(BucketObserved.class)),
+            count(OF_RUN, OwnershipMetrics::dualOwnershipCount).requiring(BucketObserved.class)),
     MIGRATIONS_COMPLETED(
             "completed bucket handovers; attributed to the former owner",
             each(MigrationFinished.class, MigrationFinished::from)),
     MIGRATIONS_ABORTED(
             "bucket handovers that were aborted, so that the owner kept the bucket",
             each(MigrationAborted.class, MigrationAborted::from)
-                    .by(ABORT, MigrationAborted::cause)),
+                    .taggedBy(ABORT, MigrationAborted::cause)),
     SLICES_INCOMPLETE(
             "times a shard started the next slice without one of its neighbours",
             each(SliceAwaited.class, SliceAwaited::partition)
                     .when(slice -> !slice.missing().isEmpty())),
     INCIDENTS(
             "times a peer detected, or was notified of, a problem with other peers",
-            each(IncidentFound.class).by(NODE, IncidentFound::peer)),
+            each(IncidentFound.class).taggedBy(NODE, IncidentFound::peer)),
     INCIDENTS_GIVEN_UP(
             "incidents that a peer abandoned",
-            each(IncidentGivenUp.class).by(NODE, IncidentGivenUp::peer)),
+            each(IncidentGivenUp.class).taggedBy(NODE, IncidentGivenUp::peer)),
     REMEDIES_FAILED(
             "remedies that a peer tried without success",
-            each(RemedyFailed.class).by(NODE, RemedyFailed::peer).by(REMEDY, RemedyFailed::remedy)),
+            each(RemedyFailed.class)
+                    .taggedBy(NODE, RemedyFailed::peer)
+                    .taggedBy(REMEDY, RemedyFailed::remedy)),
     FAILURES_AVOIDED(
             "machine failures that were avoided because the node had moved away in time",
             count(
                             Tag.and(OF_RUN, NODE),
                             sieve ->
-                                    PredictionStatistics.begin(
-                                            sieve, seen -> new Tally(seen.avoided())))
-                    .of(PredictionObserved.class)),
+                                    PredictionStatistics.subscribe(
+                                            sieve, seen -> new Tally(seen.avoidedFailures())))
+                    .requiring(PredictionObserved.class)),
     WASTED_MOVES(
             "times a node moved off a machine that did not fail",
             count(
                             Tag.and(OF_RUN, NODE),
                             sieve ->
-                                    PredictionStatistics.begin(
-                                            sieve, seen -> new Tally(seen.wasted())))
-                    .of(PredictionObserved.class)),
+                                    PredictionStatistics.subscribe(
+                                            sieve, seen -> new Tally(seen.wastedMoves())))
+                    .requiring(PredictionObserved.class)),
     FALSE_INCIDENTS(
             "times a peer detected a problem with other peers although both it and they were"
                     + " available",
-            count(Tag.and(OF_RUN, NODE), PeerMetrics::falseIncidents).of(PeerObserved.class)),
+            count(Tag.and(OF_RUN, NODE), PeerMetrics::falseIncidents)
+                    .requiring(PeerObserved.class)),
     OPERATIONS_DISCARDED(
             "operations that peers rolled back because another log was chosen; each counts once,"
                     + " even if several peers had it",
-            count(OF_RUN, PeerMetrics::discarded).of(PeerObserved.class)),
+            count(OF_RUN, PeerMetrics::discardedOperations).requiring(PeerObserved.class)),
     ANSWERS_FORGOTTEN(
             "votes, log entries and writes that a node acknowledged and then lost in a crash",
             each(AnswersForgotten.class).sum(AnswersForgotten::answers)),
     PEAK_QUEUE_DEPTH(
             "maximum number of recoveries deferred at the same time",
-            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::mostQueued)),
+            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::peakQueued)),
     PEAK_UNHEALTHY(
             "maximum number of shards suspected or failed at the same time",
-            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::mostUnhealthy)),
+            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::peakUnhealthy)),
     RECOVERY_SUCCESS_RATE(
             "fraction of finished recovery attempts that succeeded",
-            share(Tag.and(OF_FAULT, BY), RecoveryMetrics::successes)),
+            fraction(Tag.and(OF_FAULT, BY), RecoveryMetrics::successRate)),
     HEALTH_RATIO(
             "fraction of time during which shards were considered healthy",
-            share(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::healthy)),
+            fraction(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::healthyFraction)),
     QUERY_ACCURACY(
             "fraction of shard uptime during which the shard was considered healthy",
-            share(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::accuracy)),
+            fraction(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::accuracy)),
     UNAVAILABILITY(
             "fraction of time during which shards were down, cut off, declared failed or paused for"
                     + " a recovery",
-            share(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::out)),
+            fraction(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::unavailableFraction)),
     REPEATED_REQUESTS(
             "fraction of client attempts that were retries",
-            share(OF_PARTITION, RequestMetrics::repeated).of(RequestObserved.class)),
+            fraction(OF_PARTITION, RequestMetrics::retryFraction).requiring(RequestObserved.class)),
     WASTED_WORK(
             "fraction of responses that arrived after the client's timeout",
-            share(OF_PARTITION, RequestMetrics::wasted).of(RequestObserved.class)),
+            fraction(OF_PARTITION, RequestMetrics::lateResponseFraction)
+                    .requiring(RequestObserved.class)),
     PREDICTION_ACCURACY(
             "avoided failures divided by the sum of avoided failures, wasted moves and failures"
                     + " that were not avoided",
-            prophecies(it -> it.avoided() + it.wasted() + it.missed())),
+            avoidedFailureRatio(
+                    it -> it.avoidedFailures() + it.wastedMoves() + it.missedFailures())),
     PREDICTION_PRECISION(
             "fraction of moves to another machine that were followed by a failure of the old"
                     + " machine",
-            prophecies(it -> it.avoided() + it.wasted())),
+            avoidedFailureRatio(it -> it.avoidedFailures() + it.wastedMoves())),
     PREDICTION_RECALL(
             "fraction of machine failures before which the node had moved away in time",
-            prophecies(it -> it.avoided() + it.missed())),
+            avoidedFailureRatio(it -> it.avoidedFailures() + it.missedFailures())),
     REMEDY_SUCCESS_RATE(
             "fraction of peers' finished remedies that succeeded",
-            share(Tag.and(OF_RUN, NODE, REMEDY), PeerMetrics::remedies).of(PeerObserved.class)),
+            fraction(Tag.and(OF_RUN, NODE, REMEDY), PeerMetrics::remedySuccessRate)
+                    .requiring(PeerObserved.class)),
     MISTAKE_RATE(
             "false suspicions per day of shard uptime",
             rate(Tag.and(OF_PARTITION, BY), DetectionMetrics::mistakeRate));
@@ -562,19 +603,23 @@ public enum Metrics implements Metric {
         this.measure = measure;
     }
 
-    private static MetricDefinition<Samples> phase(RecoveryPhase phase) {
-        return latency(Tag.and(OF_FAULT, OUTCOME, BY), sieve -> RecoveryMetrics.phase(phase, sieve))
-                .undrawn();
+    private static MetricDefinition<Samples> phaseLatency(RecoveryPhase phase) {
+        return latency(
+                        Tag.and(OF_FAULT, OUTCOME, BY),
+                        sieve -> RecoveryMetrics.phaseLatency(phase, sieve))
+                .withoutChart();
     }
 
     /// Defines the ratio of avoided failures to the given denominator.
-    private static MetricDefinition<Ratio> prophecies(ToLongFunction<PredictionStatistics> of) {
-        return share(
+    private static MetricDefinition<Ratio> avoidedFailureRatio(
+            ToLongFunction<PredictionStatistics> of) {
+        return fraction(
                         Tag.and(OF_RUN, NODE),
                         sieve ->
-                                PredictionStatistics.begin(
-                                        sieve, it -> new Ratio(it.avoided(), of.applyAsLong(it))))
-                .of(PredictionObserved.class);
+                                PredictionStatistics.subscribe(
+                                        sieve,
+                                        it -> new Ratio(it.avoidedFailures(), of.applyAsLong(it))))
+                .requiring(PredictionObserved.class);
     }
 
     @Override

@@ -19,34 +19,34 @@ final class OwnershipMetrics {
 
     /// Measures how long a bucket was unserved: its owner is down or cut off, and no reachable
     /// shard has taken it over yet. A lost bucket stays unserved.
-    static Supplier<Samples> orphaned(Sieve sieve) {
-        return lasting(sieve, (buckets, bucket) -> !buckets.isServed(bucket));
+    static Supplier<Samples> unservedTime(Sieve sieve) {
+        return timeInState(sieve, (buckets, bucket) -> !buckets.isServed(bucket));
     }
 
     /// Measures how long a shard kept serving a bucket that another had taken over.
-    static Supplier<Samples> stale(Sieve sieve) {
-        return lasting(sieve, (buckets, bucket) -> !buckets.stale(bucket).isEmpty());
+    static Supplier<Samples> staleServingTime(Sieve sieve) {
+        return timeInState(sieve, (buckets, bucket) -> !buckets.staleOwners(bucket).isEmpty());
     }
 
     /// Measures how long a bucket had fewer replicas than at the start, in the controller's view.
-    static Supplier<Samples> underReplicated(Sieve sieve) {
-        return lasting(sieve, Buckets::lacksReplicas);
+    static Supplier<Samples> underReplicatedTime(Sieve sieve) {
+        return timeInState(sieve, Buckets::lacksReplicas);
     }
 
-    private static Supplier<Samples> lasting(Sieve sieve, BiPredicate<Buckets, Integer> is) {
-        var spells = new IntervalTracker<Integer>(sieve, (_, _) -> true).lasting();
+    private static Supplier<Samples> timeInState(Sieve sieve, BiPredicate<Buckets, Integer> is) {
+        var spells = new IntervalTracker<Integer>(sieve, (_, _) -> true).omitZeroLength();
         var buckets = sieve.course().buckets();
-        buckets.onChange((entry, bucket) -> spells.be(bucket, is.test(buckets, bucket), entry));
+        buckets.onChange((entry, bucket) -> spells.update(bucket, is.test(buckets, bucket), entry));
         return spells;
     }
 
     /// Counts how often two shards started serving the same bucket at once.
-    static Supplier<Tally> duplicated(Sieve sieve) {
+    static Supplier<Tally> dualOwnershipCount(Sieve sieve) {
         var twice = new HashSet<Integer>();
         var count = new long[1];
         var buckets = sieve.course().buckets();
         buckets.onChange((entry, bucket) -> {
-            if (buckets.stale(bucket).isEmpty()) {
+            if (buckets.staleOwners(bucket).isEmpty()) {
                 twice.remove(bucket);
             } else if (twice.add(bucket) && sieve.takes(entry)) {
                 count[0]++;
@@ -57,14 +57,14 @@ final class OwnershipMetrics {
 
     /// Measures the window of writes lost when a lagging replica takes over: the time from the last
     /// write that it has to the last write before the takeover.
-    static Supplier<Samples> writesLost(Sieve sieve) {
+    static Supplier<Samples> lostWriteWindow(Sieve sieve) {
         var samples = new Samples();
         var course = sieve.course();
         var buckets = course.buckets();
         course.on(BucketTaken.class)
                 .then((entry, _) -> {
-                    if (buckets.lost().isPositive() && sieve.takes(entry)) {
-                        samples.add(buckets.lost().toNanos());
+                    if (buckets.lostWriteWindow().isPositive() && sieve.takes(entry)) {
+                        samples.add(buckets.lostWriteWindow().toNanos());
                     }
                 });
         return () -> samples;
@@ -74,17 +74,17 @@ final class OwnershipMetrics {
     private record Doubt(PartitionId partition, int bucket) {}
 
     /// Measures the time from a shard's promise in a migration until it learns the outcome.
-    static Supplier<Samples> inDoubt(Sieve sieve) {
+    static Supplier<Samples> inDoubtTime(Sieve sieve) {
         var doubts =
                 new IntervalTracker<Doubt>(
                         sieve, (doubt, since) -> sieve.isAt(since, doubt.partition()));
         var course = sieve.course();
         course.on(MigrationPromised.class)
                 .then((entry, it) ->
-                        doubts.be(new Doubt(it.partition(), it.bucket()), true, entry));
+                        doubts.update(new Doubt(it.partition(), it.bucket()), true, entry));
         course.on(MigrationSettled.class)
                 .then((entry, it) ->
-                        doubts.be(new Doubt(it.partition(), it.bucket()), false, entry));
+                        doubts.update(new Doubt(it.partition(), it.bucket()), false, entry));
         return doubts;
     }
 }

@@ -25,19 +25,20 @@ final class PeerMetrics {
     private PeerMetrics() {}
 
     /// Measures how long a peer continued without other peers, as part of the majority.
-    static Supplier<Samples> separations(Sieve sieve) {
+    static Supplier<Samples> exclusionTime(Sieve sieve) {
         var apart = new IntervalTracker<NodeId>(sieve, (peer, _) -> sieve.is(Tag.NODE, peer));
-        var separations = sieve.course().separations();
-        separations.onChange((entry, peer) -> apart.be(peer, separations.isApart(peer), entry));
+        var separations = sieve.course().peerExclusions();
+        separations.onChange(
+                (entry, peer) -> apart.update(peer, separations.hasExcludedPeers(peer), entry));
         return apart;
     }
 
     /// Measures split brain: how long peers continued without each other, each in a majority.
-    static Supplier<Samples> rivals(Sieve sieve) {
+    static Supplier<Samples> splitBrainTime(Sieve sieve) {
         var rivals = new IntervalTracker<Class<?>>(sieve, (_, _) -> true);
-        var separations = sieve.course().separations();
+        var separations = sieve.course().peerExclusions();
         separations.onChange((entry, _) ->
-                rivals.be(PeerExclusionTracker.class, separations.hasRivals(), entry));
+                rivals.update(PeerExclusionTracker.class, separations.hasMutualExclusion(), entry));
         return rivals;
     }
 
@@ -62,10 +63,10 @@ final class PeerMetrics {
         return () -> new Tally(count[0]);
     }
 
-    private record Epoch(NodeId by, long number) {}
+    private record Epoch(NodeId peer, long number) {}
 
     /// Counts log operations that peers rolled back. An operation on several peers counts once.
-    static Supplier<Tally> discarded(Sieve sieve) {
+    static Supplier<Tally> discardedOperations(Sieve sieve) {
         var discarded = new HashMap<Epoch, BitSet>(); // never iterated
         var count = new long[1];
         var course = sieve.course();
@@ -81,16 +82,16 @@ final class PeerMetrics {
         return () -> new Tally(count[0]);
     }
 
-    static Supplier<Ratio> remedies(Sieve sieve) {
+    static Supplier<Ratio> remedySuccessRate(Sieve sieve) {
         var failed =
                 each(RemedyFailed.class)
-                        .by(Tag.NODE, RemedyFailed::peer)
-                        .by(Tag.REMEDY, RemedyFailed::remedy)
+                        .taggedBy(Tag.NODE, RemedyFailed::peer)
+                        .taggedBy(Tag.REMEDY, RemedyFailed::remedy)
                         .in(sieve);
         var helped =
                 each(IncidentSolved.class)
-                        .by(Tag.NODE, IncidentSolved::peer)
-                        .by(Tag.REMEDY, IncidentSolved::remedy)
+                        .taggedBy(Tag.NODE, IncidentSolved::peer)
+                        .taggedBy(Tag.REMEDY, IncidentSolved::remedy)
                         .in(sieve);
         return () -> new Ratio(helped.get().count(), helped.get().count() + failed.get().count());
     }

@@ -12,14 +12,14 @@ import java.util.Locale;
 public final class PercentileTable {
 
     private static final int STEPS_PER_HALVING = 5;
-    private static final double ALL = 100;
+    private static final double HUNDRED_PERCENT = 100;
     private static final double NANOS_PER_MILLI = 1e6;
 
     /// The limit below which a double holds a time in milliseconds with nanosecond precision.
-    private static final long MOST_EXACT = 1_000_000_000_000_000L;
+    private static final long MAX_EXACT_NANOS = 1_000_000_000_000_000L;
 
     /// Used only to round values to the library's resolution. Nothing is recorded in it.
-    private static final Histogram VALUES = new Histogram(3);
+    private static final Histogram ROUNDING_HISTOGRAM = new Histogram(3);
 
     private static final int SUB_BUCKETS = 2048;
     private static final int SUB_BUCKET_BITS = 11;
@@ -28,12 +28,12 @@ public final class PercentileTable {
     private final List<Level> levels = new ArrayList<>(List.of(Level.of(0)));
 
     /// @param percent the percentile
-    /// @param share the percentile as a formatted fraction
-    /// @param tail the formatted value of 1 / (1 - fraction)
-    private record Level(double percent, String share, String tail) {
+    /// @param fractionText the percentile as a formatted fraction
+    /// @param inverseTailText the formatted value of 1 / (1 - fraction)
+    private record Level(double percent, String fractionText, String inverseTailText) {
 
         static Level of(double percent) {
-            double share = percent / ALL;
+            double share = percent / HUNDRED_PERCENT;
             return new Level(
                     percent,
                     String.format(Locale.US, " %2.12f ", share),
@@ -42,8 +42,11 @@ public final class PercentileTable {
 
         /// The step size halves whenever the distance to 100% has halved.
         Level next() {
-            long halvings = (long) (Math.log(ALL / (ALL - percent)) / Math.log(2)) + 1;
-            return of(percent + ALL / (STEPS_PER_HALVING * (long) Math.pow(2, halvings)));
+            long halvings =
+                    (long) (Math.log(HUNDRED_PERCENT / (HUNDRED_PERCENT - percent)) / Math.log(2))
+                            + 1;
+            return of(
+                    percent + HUNDRED_PERCENT / (STEPS_PER_HALVING * (long) Math.pow(2, halvings)));
         }
     }
 
@@ -54,21 +57,21 @@ public final class PercentileTable {
     public String of(Samples samples) {
         var counts = new ArrayList<Count>();
         samples.forEach((nanos, count) -> {
-            long value = VALUES.highestEquivalentValue(nanos);
+            long value = ROUNDING_HISTOGRAM.highestEquivalentValue(nanos);
             boolean isKnown = !counts.isEmpty() && counts.getLast().value == value;
             counts.add(new Count(value, isKnown ? counts.removeLast().count + count : count));
         });
         var table = new StringBuilder();
         table.append("       Value     Percentile TotalCount 1/(1-Percentile)\n\n");
-        lines(counts, samples.count(), table);
+        appendRows(counts, samples.count(), table);
         double mean = 0;
         for (var it : counts) {
-            mean += VALUES.medianEquivalentValue(it.value) * (double) it.count;
+            mean += ROUNDING_HISTOGRAM.medianEquivalentValue(it.value) * (double) it.count;
         }
         mean /= samples.count();
         double squares = 0;
         for (var it : counts) {
-            double deviation = VALUES.medianEquivalentValue(it.value) - mean;
+            double deviation = ROUNDING_HISTOGRAM.medianEquivalentValue(it.value) - mean;
             squares += deviation * deviation * it.count;
         }
         long most = counts.getLast().value;
@@ -83,23 +86,26 @@ public final class PercentileTable {
                 .append(", Total count    = ")
                 .append(padded(12, Long.toString(samples.count())))
                 .append("]\n#[Buckets = ")
-                .append(padded(12, Integer.toString(buckets(most))))
+                .append(padded(12, Integer.toString(bucketCount(most))))
                 .append(", SubBuckets     = ")
                 .append(padded(12, Integer.toString(SUB_BUCKETS)))
                 .append("]\n")
                 .toString();
     }
 
-    private void lines(List<Count> counts, long all, StringBuilder table) {
+    private void appendRows(List<Count> counts, long all, StringBuilder table) {
         int due = 0;
         long count = 0;
         for (var it : counts) {
             count += it.count;
-            while (ALL * count / all >= level(due).percent) {
+            while (HUNDRED_PERCENT * count / all >= level(due).percent) {
                 var begin = padded(12, millis(it.value));
                 var counted = padded(10, Long.toString(count));
                 var level = level(due++);
-                table.append(begin).append(level.share).append(counted).append(level.tail);
+                table.append(begin)
+                        .append(level.fractionText)
+                        .append(counted)
+                        .append(level.inverseTailText);
                 if (count == all) {
                     table.append(begin).append(" 1.000000000000 ").append(counted).append('\n');
                     return;
@@ -116,12 +122,12 @@ public final class PercentileTable {
     }
 
     /// Returns the number of power-of-two buckets needed to cover a value.
-    private static int buckets(long value) {
+    private static int bucketCount(long value) {
         return Math.max(1, Long.SIZE - Long.numberOfLeadingZeros(value) - SUB_BUCKET_BITS + 1);
     }
 
     private static String millis(long nanos) {
-        if (nanos >= MOST_EXACT) {
+        if (nanos >= MAX_EXACT_NANOS) {
             return String.format(Locale.US, "%.3f", nanos / NANOS_PER_MILLI);
         }
         long micros = (nanos + 500) / 1000;

@@ -24,91 +24,93 @@ final class PermanentSuspicion {
 
     private final Sieve sieve;
     private final Truth truth;
-    private final Samples over = new Samples();
-    private final Map<PartitionId, Long> since = new HashMap<>();
-    private final Map<PartitionId, StatusReason> suspected = new HashMap<>();
+    private final Samples finalLatencies = new Samples();
+    private final Map<PartitionId, Long> faultStarts = new HashMap<>();
+    private final Map<PartitionId, StatusReason> suspicionReasons = new HashMap<>();
     // Latencies of suspicions that may yet be withdrawn.
-    private final Map<PartitionId, Long> standing = new HashMap<>();
+    private final Map<PartitionId, Long> provisionalLatencies = new HashMap<>();
 
     private PermanentSuspicion(Sieve sieve) {
         var course = sieve.course();
         this.sieve = sieve;
         truth = course.truth();
-        course.on(PartitionDown.class).then(this::down);
-        course.on(PartitionUp.class).then((_, up) -> up(up.partition()));
-        course.on(StatusChanged.class).then(this::changed);
+        course.on(PartitionDown.class).then(this::onShardDown);
+        course.on(PartitionUp.class).then((_, up) -> onShardUp(up.partition()));
+        course.on(StatusChanged.class).then(this::onStatusChanged);
     }
 
-    static Supplier<Samples> begin(Sieve sieve) {
-        return new PermanentSuspicion(sieve)::soFar;
+    static Supplier<Samples> subscribe(Sieve sieve) {
+        return new PermanentSuspicion(sieve)::snapshot;
     }
 
-    private Samples soFar() {
-        var all = Samples.merge(List.of(over));
-        standing.values().forEach(all::add);
+    private Samples snapshot() {
+        var all = Samples.merge(List.of(finalLatencies));
+        provisionalLatencies.values().forEach(all::add);
         return all;
     }
 
-    private void down(Trace.Entry entry, PartitionDown down) {
+    private void onShardDown(Trace.Entry entry, PartitionDown down) {
         var partition = down.partition();
-        settle(partition);
-        since.put(partition, entry.time().nanos());
-        if (suspected.containsKey(partition)) {
-            stand(entry, partition, 0);
+        commitLatency(partition);
+        faultStarts.put(partition, entry.time().nanos());
+        if (suspicionReasons.containsKey(partition)) {
+            recordProvisional(entry, partition, 0);
         }
     }
 
-    private void up(PartitionId partition) {
-        settle(partition);
-        since.remove(partition);
+    private void onShardUp(PartitionId partition) {
+        commitLatency(partition);
+        faultStarts.remove(partition);
     }
 
-    private void changed(Trace.Entry entry, StatusChanged change) {
+    private void onStatusChanged(Trace.Entry entry, StatusChanged change) {
         var partition = change.partition();
         long now = entry.time().nanos();
         switch (change.to()) {
             case SUSPECTED -> {
-                suspected.put(partition, change.reason());
+                suspicionReasons.put(partition, change.reason());
                 // A shard that is up may have a scripted fault.
-                if (since.containsKey(partition)) {
-                    stand(entry, partition, now - since.get(partition));
+                if (faultStarts.containsKey(partition)) {
+                    recordProvisional(entry, partition, now - faultStarts.get(partition));
                 } else {
-                    truth.onset(change).ifPresent(onset -> stand(entry, partition, now - onset));
+                    truth.onset(change)
+                            .ifPresent(onset -> recordProvisional(entry, partition, now - onset));
                 }
             }
-            case HEALTHY -> trusted(change, now);
+            case HEALTHY -> onTrusted(change, now);
             case FAILED -> {}
         }
     }
 
-    private void stand(Trace.Entry entry, PartitionId partition, long latency) {
-        if (sieve.takes(entry, partition) && sieve.is(Tag.SUSPICION, suspected.get(partition))) {
-            standing.put(partition, latency);
+    private void recordProvisional(Trace.Entry entry, PartitionId partition, long latency) {
+        if (sieve.takes(entry, partition)
+                && sieve.is(Tag.SUSPICION, suspicionReasons.get(partition))) {
+            provisionalLatencies.put(partition, latency);
         }
     }
 
-    private void trusted(StatusChanged change, long now) {
+    private void onTrusted(StatusChanged change, long now) {
         var partition = change.partition();
-        suspected.remove(partition);
-        if (!since.containsKey(partition)) {
+        suspicionReasons.remove(partition);
+        if (!faultStarts.containsKey(partition)) {
             // The scripted fault is over.
-            settle(partition);
+            commitLatency(partition);
             return;
         }
         switch (change.reason()) {
             case RECOVERED, OPERATOR -> {
                 // Detection starts over.
-                settle(partition);
-                since.put(partition, now);
+                commitLatency(partition);
+                faultStarts.put(partition, now);
             }
-            default -> standing.remove(partition);
+            default -> provisionalLatencies.remove(partition);
         }
     }
 
-    private void settle(PartitionId partition) {
-        var latency = standing.remove(partition);
+    private void commitLatency(PartitionId partition) {
+        var latency = provisionalLatencies.remove(partition);
         if (latency != null) {
-            over.add(latency);
+            finalLatencies.add(latency);
         }
     }
 }

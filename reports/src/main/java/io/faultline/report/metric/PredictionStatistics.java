@@ -27,23 +27,23 @@ final class PredictionStatistics {
 
     // Per node, the moves that no failure has followed yet, and whether the filter selects each.
     private final SortedMap<String, Deque<Boolean>> moves = new TreeMap<>();
-    private int avoided;
-    private int missed;
+    private int avoidedFailures;
+    private int missedFailures;
 
     private PredictionStatistics(Sieve sieve) {
         this.sieve = sieve;
     }
 
     /// Subscribes to a run and derives a measurement from the counts.
-    static <M extends Measurement> Supplier<M> begin(
+    static <M extends Measurement> Supplier<M> subscribe(
             Sieve sieve, Function<PredictionStatistics, M> found) {
         var seen = new PredictionStatistics(sieve);
-        sieve.course().on(PredictionObserved.class).then(seen::see);
+        sieve.course().on(PredictionObserved.class).then(seen::onPredictionEvent);
         return () -> found.apply(seen);
     }
 
     /// Measures the time from the start of a move to the failure that it avoided.
-    static Supplier<Samples> lead(Sieve sieve) {
+    static Supplier<Samples> leadTime(Sieve sieve) {
         var samples = new Samples();
         var begun = new HashMap<NodeId, SimTime>(); // never iterated
         var course = sieve.course();
@@ -57,15 +57,15 @@ final class PredictionStatistics {
         return () -> samples;
     }
 
-    private void see(Trace.Entry entry, PredictionObserved what) {
+    private void onPredictionEvent(Trace.Entry entry, PredictionObserved what) {
         switch (what) {
             case MoveBegun _, MachineMeasured _ -> {}
-            case MoveFinished(var node, _) -> movesOf(node).add(counts(entry, node));
+            case MoveFinished(var node, _) -> movesOf(node).add(isSelected(entry, node));
             case FailureAvoided(var node) -> {
-                avoided += counts(entry, node) ? 1 : 0;
+                avoidedFailures += isSelected(entry, node) ? 1 : 0;
                 movesOf(node).pollLast();
             }
-            case FailureMissed(var node) -> missed += counts(entry, node) ? 1 : 0;
+            case FailureMissed(var node) -> missedFailures += isSelected(entry, node) ? 1 : 0;
         }
     }
 
@@ -73,22 +73,22 @@ final class PredictionStatistics {
         return moves.computeIfAbsent(node.name(), _ -> new ArrayDeque<>());
     }
 
-    private boolean counts(Trace.Entry entry, NodeId node) {
+    private boolean isSelected(Trace.Entry entry, NodeId node) {
         return sieve.takes(entry) && sieve.is(Tag.NODE, node);
     }
 
     /// Failures of machines that their nodes had left in time.
-    int avoided() {
-        return avoided;
+    int avoidedFailures() {
+        return avoidedFailures;
     }
 
     /// Failures of machines that still hosted their node.
-    int missed() {
-        return missed;
+    int missedFailures() {
+        return missedFailures;
     }
 
     /// Moves that no failure has followed yet.
-    int wasted() {
+    int wastedMoves() {
         return (int) moves.values().stream().flatMap(Deque::stream).filter(it -> it).count();
     }
 }

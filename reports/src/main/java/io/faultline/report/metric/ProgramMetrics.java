@@ -1,8 +1,8 @@
 package io.faultline.report.metric;
 
 import static io.faultline.report.metric.MetricDefinition.count;
+import static io.faultline.report.metric.MetricDefinition.fraction;
 import static io.faultline.report.metric.MetricDefinition.latency;
-import static io.faultline.report.metric.MetricDefinition.share;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
@@ -28,11 +28,11 @@ public enum ProgramMetrics implements Metric {
     SUCCESS_GAP(
             "time during which programs wait for a response, or retry failed calls, and no call"
                     + " succeeds; its maximum is the longest outage. Excludes idle time",
-            latency(Tag.OF_CALL, sieve -> () -> sieve.calls().gaps(sieve))),
+            latency(Tag.OF_CALL, sieve -> () -> sieve.calls().responseGaps(sieve))),
     ERROR_RATE(
             "fraction of programs' calls that were refused, had no answer, or had been pending for"
                     + " 10 s or more when their client or the run ended",
-            share(Tag.OF_CALL, sieve -> () -> sieve.calls().errors(sieve))),
+            fraction(Tag.OF_CALL, sieve -> () -> sieve.calls().errorRate(sieve))),
     ATTEMPT_LATENCY(
             "time from a request that a program or client writes to a TCP connection until the"
                 + " first byte of the response, or until the connection ends. Each retry is another"
@@ -42,7 +42,7 @@ public enum ProgramMetrics implements Metric {
                     sieve -> () -> attempts(sieve))),
     LINES_PRINTED(
             "lines that programs printed; measured only if a threshold, goal or cost names it",
-            count(List.of(Tag.DURING, Tag.NODE, Tag.LINE), ProgramMetrics::lines));
+            count(List.of(Tag.DURING, Tag.NODE, Tag.LINE), ProgramMetrics::printedLines));
 
     private final String key = Kind.name(this).replace('-', '.');
     private final String description;
@@ -54,7 +54,7 @@ public enum ProgramMetrics implements Metric {
     }
 
     /// The metrics of client calls, two of which the model has too.
-    public static List<Metric> ofCalls() {
+    public static List<Metric> callMetrics() {
         return List.of(
                 CLIENT_LATENCY,
                 SUCCESS_GAP,
@@ -65,7 +65,7 @@ public enum ProgramMetrics implements Metric {
 
     /// All metrics that describe what programs do.
     public static List<Metric> available() {
-        return Stream.concat(ofCalls().stream(), Stream.of(ATTEMPT_LATENCY, LINES_PRINTED))
+        return Stream.concat(callMetrics().stream(), Stream.of(ATTEMPT_LATENCY, LINES_PRINTED))
                 .toList();
     }
 
@@ -85,15 +85,16 @@ public enum ProgramMetrics implements Metric {
                 .filter(it -> sieve.is(Tag.TO, it.callee()) || sieve.is(Tag.TO, it.series().to()))
                 .flatMap(it -> it.series().attempts(sieve.end().nanos()))
                 .filter(it ->
-                        sieve.is(Tag.ATTEMPT, it.outcome()) && sieve.takes(new SimTime(it.sent())))
+                        sieve.is(Tag.ATTEMPT, it.outcome())
+                                && sieve.takes(new SimTime(it.sentAt())))
                 .forEach(it -> samples.add(it.latency()));
         return samples;
     }
 
-    private static Supplier<Tally> lines(Sieve sieve) {
+    private static Supplier<Tally> printedLines(Sieve sieve) {
         var count = new long[1];
         Predicate<String> isMeant =
-                sieve.value(Tag.LINE).map(RegexLiteral::meant).orElse(_ -> true);
+                sieve.value(Tag.LINE).map(RegexLiteral::predicateFor).orElse(_ -> true);
         sieve.course()
                 .on(Printed.class)
                 .then((entry, printed) -> {

@@ -21,7 +21,7 @@ final class RecoveryMetrics {
     /// Shards that are still failed when the run ends are omitted.
     static Supplier<Samples> latency(Sieve sieve) {
         if (sieve.phase().isPresent()) {
-            return phase(sieve.phase().get(), sieve);
+            return phaseLatency(sieve.phase().get(), sieve);
         }
         var samples = new Samples();
         var failedAt = new HashMap<PartitionId, Long>();
@@ -44,7 +44,7 @@ final class RecoveryMetrics {
     }
 
     /// Measures how long attempts spent in a phase, whether they completed it or failed in it.
-    static Supplier<Samples> phase(RecoveryPhase phase, Sieve sieve) {
+    static Supplier<Samples> phaseLatency(RecoveryPhase phase, Sieve sieve) {
         var samples = new Samples();
         var since = new HashMap<PartitionId, Long>();
         var course = sieve.course();
@@ -86,7 +86,7 @@ final class RecoveryMetrics {
         return () -> new Tally(count[0]);
     }
 
-    static Supplier<Ratio> successes(Sieve sieve) {
+    static Supplier<Ratio> successRate(Sieve sieve) {
         var finished = new long[1];
         var succeeded = new long[1];
         var course = sieve.course();

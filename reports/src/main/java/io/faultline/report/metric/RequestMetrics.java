@@ -20,17 +20,17 @@ final class RequestMetrics {
     private RequestMetrics() {}
 
     /// Counts client attempts, including retries. They are counted when the request ends.
-    static Supplier<Tally> sent(Sieve sieve) {
+    static Supplier<Tally> attemptCount(Sieve sieve) {
         var count = new long[1];
-        attempts(sieve, attempts -> count[0] += attempts);
+        onAttempts(sieve, attempts -> count[0] += attempts);
         return () -> new Tally(count[0]);
     }
 
     /// Measures the fraction r of attempts that are retries. Load amplification is 1 / (1 - r).
-    static Supplier<Ratio> repeated(Sieve sieve) {
+    static Supplier<Ratio> retryFraction(Sieve sieve) {
         var repeated = new long[1];
         var sent = new long[1];
-        attempts(
+        onAttempts(
                 sieve,
                 attempts -> {
                     sent[0] += attempts;
@@ -39,7 +39,7 @@ final class RequestMetrics {
         return () -> new Ratio(repeated[0], sent[0]);
     }
 
-    private static void attempts(Sieve sieve, IntConsumer reader) {
+    private static void onAttempts(Sieve sieve, IntConsumer reader) {
         var course = sieve.course();
         course.on(RequestAnswered.class)
                 .then((entry, answered) -> {
@@ -56,7 +56,7 @@ final class RequestMetrics {
     }
 
     /// Measures the fraction of responses that arrived after the client had stopped waiting.
-    static Supplier<Ratio> wasted(Sieve sieve) {
+    static Supplier<Ratio> lateResponseFraction(Sieve sieve) {
         var wasted = new long[1];
         var answers = new long[1];
         var course = sieve.course();
@@ -74,7 +74,7 @@ final class RequestMetrics {
     }
 
     /// Counts operations that shards rejected or shed.
-    static Supplier<Tally> rejected(Sieve sieve) {
+    static Supplier<Tally> rejectedOperations(Sieve sieve) {
         var count = new long[1];
         var course = sieve.course();
         course.on(OperationRejected.class)
@@ -88,14 +88,14 @@ final class RequestMetrics {
     private record Breaker(PartitionId partition, NodeId clients) {}
 
     /// Measures how long circuit breakers took to close again, including half-open trials.
-    static Supplier<Samples> breakers(Sieve sieve) {
+    static Supplier<Samples> breakerOpenTime(Sieve sieve) {
         var open =
                 new IntervalTracker<Breaker>(
                         sieve, (breaker, since) -> sieve.isAt(since, breaker.partition()));
         var course = sieve.course();
         course.on(BreakerChanged.class)
                 .then((entry, changed) ->
-                        open.be(
+                        open.update(
                                 new Breaker(changed.partition(), changed.clients()),
                                 changed.to() != BreakerState.CLOSED,
                                 entry));

@@ -45,7 +45,7 @@ public final class Sieve {
         this.to = to;
         this.frame = frame;
         this.calls = calls;
-        whereabouts = tags.isEmpty() ? null : course.whereabouts();
+        whereabouts = tags.isEmpty() ? null : course.placements();
     }
 
     /// Everything belongs to it, as the controller in charge sees the run.
@@ -145,7 +145,9 @@ public final class Sieve {
         return tags.isEmpty()
                 || takes(entry)
                         && isAt(entry, partition)
-                        && is(Tag.FAULT, whereabouts.fault(partition).orElse(Tag.NO_FAULT));
+                        && is(
+                                Tag.FAULT,
+                                whereabouts.responsibleFaultKind(partition).orElse(Tag.NO_FAULT));
     }
 
     /// Whether something that was found at an entry and concerns a message belongs to it, as far as

@@ -19,7 +19,7 @@ final class SplitBrainMetrics {
         var handlers = sieve.course().handlers();
         handlers.onChange(entry ->
                 handlers.pairs()
-                        .forEach(pair -> both.be(pair, handlers.areBothPrimary(pair), entry)));
+                        .forEach(pair -> both.update(pair, handlers.areBothPrimary(pair), entry)));
         return both;
     }
 

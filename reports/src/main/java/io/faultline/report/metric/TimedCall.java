@@ -24,7 +24,7 @@ import java.util.TreeMap;
 record TimedCall(String client, String operation, SimTime from, SimTime until, Ending ending) {
 
     /// A call that is cut off after waiting this long has failed; a younger one may be healthy.
-    private static final Duration HUNG = Duration.ofSeconds(10);
+    private static final Duration HANG_THRESHOLD = Duration.ofSeconds(10);
 
     /// How a call ended.
     enum Ending {
@@ -41,7 +41,7 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
     static List<TimedCall> in(List<ClientCall> calls, Trace trace, SimTime now, boolean isOver) {
         var timer = new CallTimer(trace, now, isOver);
         calls.forEach(timer::add);
-        return calls.stream().map(timer::timed).toList();
+        return calls.stream().map(timer::toTimedCall).toList();
     }
 
     /// One client's calls of one operation, which stand in for each other's retries.
@@ -55,14 +55,14 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
 
         private final Trace trace;
         private final SimTime now;
-        private final boolean isOver;
+        private final boolean isRunOver;
         private final Map<List<String>, Series> series = new HashMap<>(); // never iterated
         private SimTime lastResponse = SimTime.ZERO;
 
-        CallTimer(Trace trace, SimTime now, boolean isOver) {
+        CallTimer(Trace trace, SimTime now, boolean isRunOver) {
             this.trace = trace;
             this.now = now;
-            this.isOver = isOver;
+            this.isRunOver = isRunOver;
         }
 
         void add(ClientCall call) {
@@ -74,15 +74,16 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
             }
         }
 
-        TimedCall timed(ClientCall call) {
+        TimedCall toTimedCall(ClientCall call) {
             var from = trace.get(call.begin()).time();
             var until = end(call);
             var ending = Ending.ANSWERED;
             if (call.status() != Status.OK) {
                 ending = Ending.FAILED;
                 if (!isCutOff(call)) {
-                    until = retried(call);
-                } else if (until.isBefore(from.plus(HUNG)) || call.end().isEmpty() && !isOver) {
+                    until = endOfRetries(call);
+                } else if (until.isBefore(from.plus(HANG_THRESHOLD))
+                        || call.end().isEmpty() && !isRunOver) {
                     ending = Ending.CUT_OFF;
                 }
             }
@@ -101,14 +102,14 @@ record TimedCall(String client, String operation, SimTime from, SimTime until, E
 
         /// Without a successful retry, the wait lasts to the end of the run, unless the operation
         /// worked earlier and the client merely stopped calling it while the service went on.
-        private SimTime retried(ClientCall failed) {
+        private SimTime endOfRetries(ClientCall failed) {
             var own = series(failed);
             var retry = own.responses.higherEntry(failed.end().orElseThrow());
             if (retry != null) {
                 return retry.getValue();
             }
             boolean hasStopped = !own.responses.isEmpty() && lastResponse.isAfter(own.lastAttempt);
-            return hasStopped || !isOver ? own.lastAttempt : now;
+            return hasStopped || !isRunOver ? own.lastAttempt : now;
         }
 
         private Series series(ClientCall call) {

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 /// the time of the failure, and the stack trace of the exception that failed the check, if any.
 final class BlockedThreads {
 
-    private static final int SHOWN = 12;
-    private static final int FRAMES = 60;
+    private static final int MAX_THREADS = 12;
+    private static final int MAX_FRAMES = 60;
 
     /// @param thread empty unless a single thread is stalled
     private record Blocked(Line line, String thread) {}
@@ -53,33 +53,34 @@ final class BlockedThreads {
             case UncaughtException it when isWitness -> add(line, it.stack(), "");
             case AssertionFailed it when isWitness -> add(line, it.stack(), "");
             case ThreadFreed(var thread) ->
-                    blocked.removeIf(it -> isOn(it, line) && it.thread().equals(thread));
+                    blocked.removeIf(it -> isOnSameHost(it, line) && it.thread().equals(thread));
             case NodeCrashed _, ProgramExited _ ->
                     blocked.removeIf(it ->
-                            isOn(it, line) && !witness.equals(Optional.of(it.line().entry())));
+                            isOnSameHost(it, line)
+                                    && !witness.equals(Optional.of(it.line().entry())));
             default -> {}
         }
     }
 
-    private static boolean isOn(Blocked thread, LogLine event) {
+    private static boolean isOnSameHost(Blocked thread, LogLine event) {
         return thread.line().host().equals(event.host());
     }
 
     private void add(LogLine line, String stack, String thread) {
-        var frames = stack.lines().limit(FRAMES + 1).collect(Collectors.toList());
-        if (frames.size() > FRAMES) {
-            frames.set(FRAMES, "\t…");
+        var frames = stack.lines().limit(MAX_FRAMES + 1).collect(Collectors.toList());
+        if (frames.size() > MAX_FRAMES) {
+            frames.set(MAX_FRAMES, "\t…");
         }
         var text =
                 Stream.concat(Stream.of(line.text()), frames.stream())
-                        .map(Excerpts::line)
+                        .map(Excerpts::truncateLine)
                         .collect(Collectors.joining("\n"));
         blocked.add(new Blocked(new Line(line.entry(), line.time(), line.host(), text), thread));
     }
 
     Lines lines() {
-        var nearest = new NearestInTime<Line>(time, SHOWN);
+        var nearest = new NearestInTime<Line>(time, MAX_THREADS);
         blocked.forEach(it -> nearest.add(it.line().time(), it.line()));
-        return new Lines(nearest.inOrder(), nearest.omitted());
+        return new Lines(nearest.inInsertionOrder(), nearest.omittedCount());
     }
 }

@@ -24,18 +24,23 @@ import java.util.stream.Collectors;
 /// it, or else to the last earlier one unless the client has long recovered from it.
 final class ClientImpact {
 
-    /// A call is unusually slow if it takes this many times the median, and at least [#NOTICEABLE].
-    private static final int SLOW = 10;
+    /// A call is unusually slow if it takes this many times the median, and at least
+    /// [#NOTICEABLE_LATENCY_NANOS].
+    private static final int SLOW_LATENCY_FACTOR = 10;
 
-    private static final long NOTICEABLE = Duration.ofMillis(100).toNanos();
+    private static final long NOTICEABLE_LATENCY_NANOS = Duration.ofMillis(100).toNanos();
 
     /// For this long after a fault, calls may still fail on the connections that it has broken.
-    private static final long AFTERMATH = Duration.ofSeconds(2).toNanos();
+    private static final long FAULT_GRACE_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /// @param isOver whether a success ended it
-    /// @param failures when its failed calls ended
+    /// @param hasRecovered whether a success ended it
+    /// @param failureTimes when its failed calls ended
     private record Outage(
-            String client, SimTime from, SimTime to, boolean isOver, List<SimTime> failures) {
+            String client,
+            SimTime from,
+            SimTime to,
+            boolean hasRecovered,
+            List<SimTime> failureTimes) {
 
         long nanos() {
             return to.since(from).toNanos();
@@ -66,8 +71,10 @@ final class ClientImpact {
                         .toArray();
         long slow =
                 Math.max(
-                        NOTICEABLE,
-                        latencies.length == 0 ? 0 : SLOW * latencies[latencies.length / 2]);
+                        NOTICEABLE_LATENCY_NANOS,
+                        latencies.length == 0
+                                ? 0
+                                : SLOW_LATENCY_FACTOR * latencies[latencies.length / 2]);
         calls.stream()
                 .collect(
                         Collectors.groupingBy(
@@ -130,7 +137,7 @@ final class ClientImpact {
                                 from,
                                 success,
                                 true,
-                                failures(byEnd.subList(first, i))),
+                                failureTimes(byEnd.subList(first, i))),
                         slow);
                 lastSuccess = success;
                 first = i + 1;
@@ -145,7 +152,7 @@ final class ClientImpact {
                                 Collections.max(List.of(since, begin)),
                                 run.end(rest.getLast()),
                                 false,
-                                failures(rest)))
+                                failureTimes(rest)))
                 .ifPresent(it -> add(it, slow));
     }
 
@@ -156,12 +163,12 @@ final class ClientImpact {
                 .min(Comparator.naturalOrder());
     }
 
-    private List<SimTime> failures(List<ClientCall> some) {
+    private List<SimTime> failureTimes(List<ClientCall> some) {
         return some.stream().filter(ClientImpact::hasFailed).map(run::end).toList();
     }
 
     private void add(Outage wait, long slow) {
-        if (!wait.failures.isEmpty() || wait.to.since(wait.from).toNanos() >= slow) {
+        if (!wait.failureTimes.isEmpty() || wait.to.since(wait.from).toNanos() >= slow) {
             outages.add(wait);
         }
     }
@@ -182,12 +189,12 @@ final class ClientImpact {
                         .max(Comparator.comparing(it -> it.to.since(it.from)))
                         .map(it ->
                                 "longest outage "
-                                        + (it.isOver ? "" : "at least ")
+                                        + (it.hasRecovered ? "" : "at least ")
                                         + Quantity.time(it.nanos())
                                         + (faults.stream().anyMatch(fault -> explains(fault, it))
                                                 ? ""
                                                 : ", at "
-                                                        + Timestamps.at(it.from)
+                                                        + Timestamps.formatInstant(it.from)
                                                         + " while no fault was active"))
                         .orElse("no outage");
         return new ImpactTable(
@@ -195,10 +202,12 @@ final class ClientImpact {
     }
 
     private boolean explains(InjectedFault fault, Outage outage) {
-        return fault.distance(outage.from, outage.to) == 0
-                || faults.stream().noneMatch(other -> other.distance(outage.from, outage.to) == 0)
-                        && isLatest(fault, outage.from)
-                        && (fault.distance(outage.from, outage.to) <= AFTERMATH
+        return fault.distanceNanos(outage.from, outage.to) == 0
+                || faults.stream()
+                                .noneMatch(
+                                        other -> other.distanceNanos(outage.from, outage.to) == 0)
+                        && isLatestFault(fault, outage.from)
+                        && (fault.distanceNanos(outage.from, outage.to) <= FAULT_GRACE_NANOS
                                 || !hasRecovered(
                                         outage.client, fault.to().orElseThrow(), outage.from));
     }
@@ -215,7 +224,7 @@ final class ClientImpact {
 
     /// The nanoseconds of an outage that count for a fault: all for the first that explains it, and
     /// for a later one those since it began.
-    private long share(InjectedFault fault, Outage outage) {
+    private long attributedNanos(InjectedFault fault, Outage outage) {
         boolean isFirst =
                 faults.stream()
                         .takeWhile(it -> !it.equals(fault))
@@ -230,26 +239,26 @@ final class ClientImpact {
         long failed =
                 own.stream()
                         .flatMap(outage ->
-                                outage.failures.stream()
-                                        .filter(time -> isCharged(fault, outage, time)))
+                                outage.failureTimes.stream()
+                                        .filter(time -> isAttributedTo(fault, outage, time)))
                         .count();
         var back =
-                own.stream().anyMatch(it -> !it.isOver)
+                own.stream().anyMatch(it -> !it.hasRecovered)
                         ? "not seen"
                         : own.stream()
-                                .map(it -> share(fault, it))
+                                .map(it -> attributedNanos(fault, it))
                                 .max(Comparator.naturalOrder())
                                 .map(it -> Quantity.time(it))
                                 .orElse("no outage");
         return ImpactTable.Row.ofClients(
                 Integer.toString(fault.entry()),
-                fault.summary() + " at " + Timestamps.at(fault.from()),
+                fault.summary() + " at " + Timestamps.formatInstant(fault.from()),
                 back,
                 Quantity.count(failed));
     }
 
     /// Whether no other fault began between this one and a given time.
-    private boolean isLatest(InjectedFault fault, SimTime time) {
+    private boolean isLatestFault(InjectedFault fault, SimTime time) {
         return faults.reversed().stream()
                 .filter(it -> !it.from().isAfter(time))
                 .findFirst()
@@ -258,10 +267,10 @@ final class ClientImpact {
 
     /// Of the faults that explain an outage, a failed call counts for the last that began before
     /// it.
-    private boolean isCharged(InjectedFault fault, Outage outage, SimTime failure) {
+    private boolean isAttributedTo(InjectedFault fault, Outage outage, SimTime failure) {
         return faults.reversed().stream()
                 .filter(it -> !it.from().isAfter(failure))
-                .filter(it -> it.equals(fault) || it.distance(outage.from, outage.to) == 0)
+                .filter(it -> it.equals(fault) || it.distanceNanos(outage.from, outage.to) == 0)
                 .findFirst()
                 .equals(Optional.of(fault));
     }

@@ -17,10 +17,10 @@ import java.util.stream.LongStream;
 /// outcome, and charts of throughput and latency.
 final class ClientLanes {
 
-    private static final int ROWS = 8;
-    private static final int BAR = 10;
-    private static final int CHART = 76;
-    private static final int TOP = 14;
+    private static final int MAX_ROWS = 8;
+    private static final int BAR_HEIGHT = 10;
+    private static final int CHART_HEIGHT = 76;
+    private static final int TOP_MARGIN = 14;
     private static final int INTERVALS = 120;
     private static final double SECOND = 1e9;
 
@@ -38,17 +38,19 @@ final class ClientLanes {
                 .collect(
                         Collectors.groupingBy(
                                 ClientCall::client, TreeMap::new, Collectors.toList()))
-                .forEach((client, calls) -> lanes.add(clients.operations(client, calls)));
+                .forEach((client, calls) -> lanes.add(clients.operationsLane(client, calls)));
         return lanes;
     }
 
     /// Throughput and latency; empty if there are no operations.
     static List<Lane> charts(ProgramRun run) {
         var clients = new ClientLanes(run);
-        return run.calls().isEmpty() ? List.of() : List.of(clients.throughput(), clients.latency());
+        return run.calls().isEmpty()
+                ? List.of()
+                : List.of(clients.throughputLane(), clients.latencyLane());
     }
 
-    static String ink(Status status) {
+    static String cssClass(Status status) {
         return switch (status) {
             case OK -> "f-good";
             case REFUSED -> "f-failed";
@@ -64,13 +66,13 @@ final class ClientLanes {
         };
     }
 
-    private Lane operations(String client, List<ClientCall> calls) {
-        var rows = new RowLayout(ROWS);
+    private Lane operationsLane(String client, List<ClientCall> calls) {
+        var rows = new RowLayout(MAX_ROWS);
         var marks = new ArrayList<Mark>();
         for (var call : calls) {
             var from = run.time(call.begin());
             var to = run.end(call);
-            int y = 4 + rows.place(from, to) * (BAR + 4);
+            int y = 4 + rows.assignRow(from, to) * (BAR_HEIGHT + 4);
             // A failed call is taller, so that it stands out without colour.
             int extra = call.status() == Status.OK ? 0 : 3;
             marks.add(
@@ -78,12 +80,12 @@ final class ClientLanes {
                             from,
                             to,
                             y - extra,
-                            BAR + 2 * extra,
-                            ink(call.status()),
+                            BAR_HEIGHT + 2 * extra,
+                            cssClass(call.status()),
                             "",
-                            () -> Excerpts.line(call.toString()) + "; " + outcome(call)));
+                            () -> Excerpts.truncateLine(call.toString()) + "; " + outcome(call)));
         }
-        var lane = new Lane(client + " calls", 4 + rows.count() * (BAR + 4));
+        var lane = new Lane(client + " calls", 4 + rows.rowCount() * (BAR_HEIGHT + 4));
         marks.forEach(lane::add);
         return lane;
     }
@@ -92,47 +94,47 @@ final class ClientLanes {
         var from = run.time(call.begin());
         return "at %s, %s, %s"
                 .formatted(
-                        Timestamps.at(from),
+                        Timestamps.formatInstant(from),
                         label(call.status()),
-                        Timestamps.between(from, run.end(call)));
+                        Timestamps.formatInterval(from, run.end(call)));
     }
 
     /// Successful operations per second, counted at their response.
-    private Lane throughput() {
-        long interval = TimeAxis.step(run.end().nanos(), INTERVALS);
+    private Lane throughputLane() {
+        long interval = TimeAxis.tickInterval(run.end().nanos(), INTERVALS);
         var counts = new int[(int) (run.end().nanos() / interval) + 1];
         run.calls().stream()
                 .filter(call -> call.status() == Status.OK)
                 .forEach(call -> counts[(int) (run.end(call).nanos() / interval)]++);
         int peak = Math.max(1, Arrays.stream(counts).max().orElseThrow());
-        var lane = new Lane("throughput", CHART);
-        lane.gridLine(TOP, rate(peak, interval));
+        var lane = new Lane("throughput", CHART_HEIGHT);
+        lane.addGridLine(TOP_MARGIN, formatRate(peak, interval));
         for (int i = 0; i < counts.length; i++) {
             int count = counts[i];
             var from = new SimTime(i * interval);
             var to = new SimTime(Math.min(run.end().nanos(), (i + 1) * interval));
-            int height = (int) Math.ceil((double) count / peak * (CHART - TOP));
+            int height = (int) Math.ceil((double) count / peak * (CHART_HEIGHT - TOP_MARGIN));
             if (count > 0) {
                 lane.add(
                         new Mark(
                                 from,
                                 to,
-                                CHART - height,
+                                CHART_HEIGHT - height,
                                 height,
                                 "f-waiting",
                                 "",
                                 () ->
                                         "%s from %s to %s"
                                                 .formatted(
-                                                        rate(count, interval),
-                                                        Timestamps.at(from),
-                                                        Timestamps.at(to))));
+                                                        formatRate(count, interval),
+                                                        Timestamps.formatInstant(from),
+                                                        Timestamps.formatInstant(to))));
             }
         }
         return lane;
     }
 
-    private static String rate(int count, long interval) {
+    private static String formatRate(int count, long interval) {
         double rate = Math.round(count * SECOND / interval * 100) / 100.0;
         return (rate >= 10 || rate == Math.rint(rate)
                         ? Quantity.count(Math.round(rate))
@@ -141,10 +143,10 @@ final class ClientLanes {
     }
 
     /// One dot for each finished operation, at its invocation, on a logarithmic scale.
-    private Lane latency() {
+    private Lane latencyLane() {
         var finished = run.calls().stream().filter(call -> call.end().isPresent()).toList();
         var range = finished.stream().mapToLong(this::nanos).summaryStatistics();
-        var lane = new Lane("latency", CHART + TOP);
+        var lane = new Lane("latency", CHART_HEIGHT + TOP_MARGIN);
         if (finished.isEmpty()) {
             return lane;
         }
@@ -153,7 +155,7 @@ final class ClientLanes {
         long stride = (high - low + 3) / 4;
         LongStream.iterate(high, decade -> decade >= low, decade -> decade - stride)
                 .forEach(decade ->
-                        lane.gridLine(
+                        lane.addGridLine(
                                 y(decade, low, high),
                                 Quantity.time(Math.round(Math.pow(10, decade)))
                                         .replace(".000", "")));
@@ -165,7 +167,7 @@ final class ClientLanes {
                             from,
                             y(Math.log10(nanos(call)), low, high),
                             0,
-                            ink(call.status()),
+                            cssClass(call.status()),
                             "",
                             () -> call.operation() + " " + outcome(call)));
         }
@@ -173,7 +175,7 @@ final class ClientLanes {
     }
 
     private static int y(double exponent, long low, long high) {
-        return TOP + (int) Math.round((high - exponent) / (high - low) * (CHART - 4));
+        return TOP_MARGIN + (int) Math.round((high - exponent) / (high - low) * (CHART_HEIGHT - 4));
     }
 
     private long nanos(ClientCall call) {

@@ -27,7 +27,7 @@ final class ConnectionLanes {
 
     private final SortedMap<String, Lane> lanes = new TreeMap<>();
     private final SortedMap<String, Traffic> traffic = new TreeMap<>();
-    private final Set<String> failing = new HashSet<>(); // looked up, never iterated
+    private final Set<String> failingPairs = new HashSet<>(); // looked up, never iterated
 
     /// Consecutive seconds in which packets arrived.
     private record Traffic(SimTime from, SimTime to) {}
@@ -38,25 +38,27 @@ final class ConnectionLanes {
     static List<Lane> of(ProgramRun run) {
         var pairs = new ConnectionLanes();
         for (var entry : run.trace().only(MessagesArrived.class)) {
-            pairs.arrived(entry.time(), (MessagesArrived) entry.what());
+            pairs.onPacketsArrived(entry.time(), (MessagesArrived) entry.what());
         }
         pairs.traffic.forEach(pairs::draw);
-        LinkCut.in(run).forEach(pairs::cut);
-        run.trace().only(MessageDropped.class, ConnectionFailed.class).forEach(pairs::failed);
+        LinkCut.in(run).forEach(pairs::onLinkCut);
+        run.trace()
+                .only(MessageDropped.class, ConnectionFailed.class)
+                .forEach(pairs::onConnectionFailed);
         for (var entry : run.trace().only(ConnectionDisrupted.class)) {
-            pairs.disrupted(entry.time(), (ConnectionDisrupted) entry.what());
+            pairs.onConnectionDisrupted(entry.time(), (ConnectionDisrupted) entry.what());
         }
         return pairs.lanes.entrySet().stream()
-                .sorted(Comparator.comparing(it -> !pairs.failing.contains(it.getKey())))
+                .sorted(Comparator.comparing(it -> !pairs.failingPairs.contains(it.getKey())))
                 .map(Map.Entry::getValue)
                 .toList();
     }
 
-    private static String pair(NodeId one, NodeId other) {
-        return pair(one.name(), other.name());
+    private static String pairName(NodeId one, NodeId other) {
+        return pairName(one.name(), other.name());
     }
 
-    private static String pair(String one, String other) {
+    private static String pairName(String one, String other) {
         return one.compareTo(other) < 0 ? one + " ↔ " + other : other + " ↔ " + one;
     }
 
@@ -64,8 +66,8 @@ final class ConnectionLanes {
         return lanes.computeIfAbsent(pair, _ -> new Lane(pair, HEIGHT));
     }
 
-    private void arrived(SimTime time, MessagesArrived packets) {
-        var pair = pair(packets.from(), packets.to());
+    private void onPacketsArrived(SimTime time, MessagesArrived packets) {
+        var pair = pairName(packets.from(), packets.to());
         var from = new SimTime(Math.max(0, time.nanos() - SECOND));
         var before = traffic.get(pair);
         if (before != null && before.to().isBefore(from)) {
@@ -89,13 +91,13 @@ final class ConnectionLanes {
                                 () ->
                                         "packets arrived in each second from %s to %s"
                                                 .formatted(
-                                                        Timestamps.at(period.from()),
-                                                        Timestamps.at(period.to()))));
+                                                        Timestamps.formatInstant(period.from()),
+                                                        Timestamps.formatInstant(period.to()))));
     }
 
-    private void cut(LinkCut cut) {
+    private void onLinkCut(LinkCut cut) {
         for (var peer : cut.peers()) {
-            var lane = lanes.get(pair(cut.host(), peer));
+            var lane = lanes.get(pairName(cut.host(), peer));
             if (lane != null) {
                 var title = cut.host() + " cannot reach " + peer;
                 lane.add(new Mark(cut.from(), cut.to(), 4, 14, "f-fault", "", () -> title));
@@ -103,18 +105,23 @@ final class ConnectionLanes {
         }
     }
 
-    private void disrupted(SimTime time, ConnectionDisrupted hit) {
-        var pair = pair(hit.node(), hit.peer());
-        var title = "%s %s: %s".formatted(Timestamps.at(time), hit.node(), MergedLog.describe(hit));
-        failing.add(pair);
+    private void onConnectionDisrupted(SimTime time, ConnectionDisrupted hit) {
+        var pair = pairName(hit.node(), hit.peer());
+        var title =
+                "%s %s: %s"
+                        .formatted(
+                                Timestamps.formatInstant(time),
+                                hit.node(),
+                                MergedLog.describe(hit));
+        failingPairs.add(pair);
         lane(pair).add(new Mark(time, time, 1, HEIGHT - 2, "f-fault", "", () -> title));
     }
 
-    private void failed(Trace.Entry entry) {
+    private void onConnectionFailed(Trace.Entry entry) {
         var time = entry.time();
         if (entry.what() instanceof ConnectionFailed it) {
-            var pair = pair(it.node(), it.peer());
-            failing.add(pair);
+            var pair = pairName(it.node(), it.peer());
+            failingPairs.add(pair);
             lane(pair)
                     .add(
                             new Mark(
@@ -127,11 +134,11 @@ final class ConnectionLanes {
                                     () ->
                                             "%s %s: %s"
                                                     .formatted(
-                                                            Timestamps.at(time),
+                                                            Timestamps.formatInstant(time),
                                                             it.node(),
                                                             MergedLog.describe(it))));
         } else if (entry.what() instanceof MessageDropped it) {
-            lane(pair(it.from(), it.to()))
+            lane(pairName(it.from(), it.to()))
                     .add(
                             new Mark(
                                     time,
@@ -143,7 +150,7 @@ final class ConnectionLanes {
                                     () ->
                                             "%s packet from %s lost: %s"
                                                     .formatted(
-                                                            Timestamps.at(time),
+                                                            Timestamps.formatInstant(time),
                                                             it.from(),
                                                             Kind.name(it.cause()))));
         }

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 /// was writing such a value.
 final class DiscardedWrites {
 
-    private static final int CRASHES = 5;
-    private static final int CHANGES = 3;
+    private static final int MAX_CRASHES = 5;
+    private static final int MAX_CHANGES_PER_CRASH = 3;
 
     /// The escapes in [LostWrite#data], which would otherwise be part of the next word.
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|.)");
@@ -37,10 +37,10 @@ final class DiscardedWrites {
 
     private record Related(Change change, Relation relation, String note) {}
 
-    /// @param closest the changes to show
-    private record Crash(DiskLoss loss, List<Related> closest) {
+    /// @param shownChanges the changes to show
+    private record Crash(DiskLoss loss, List<Related> shownChanges) {
         Relation relation() {
-            return closest.isEmpty() ? Relation.NONE : closest.getFirst().relation();
+            return shownChanges.isEmpty() ? Relation.NONE : shownChanges.getFirst().relation();
         }
     }
 
@@ -52,11 +52,11 @@ final class DiscardedWrites {
     DiscardedWrites(ProgramRun run, Mentions mentions, List<ClientCall> calls) {
         this.run = run;
         this.mentions = mentions;
-        writes = calls.stream().filter(call -> call.written().isPresent()).toList();
+        writes = calls.stream().filter(call -> call.writtenValue().isPresent()).toList();
     }
 
     /// One entry for each crash up to the failure; empty if there was none.
-    Optional<Lines> until(SimTime failure, SimTime focus) {
+    Optional<Lines> linesUntil(SimTime failure, SimTime focus) {
         var losses = run.diskLosses().stream().filter(it -> !it.time().isAfter(failure)).toList();
         var shown =
                 losses.stream()
@@ -66,7 +66,7 @@ final class DiscardedWrites {
                                         .thenComparing(it -> it.loss().changes().isEmpty())
                                         .thenComparingLong(it ->
                                                 Math.abs(it.loss().time().nanos() - focus.nanos())))
-                        .limit(CRASHES)
+                        .limit(MAX_CRASHES)
                         .map(this::line)
                         .sorted(Comparator.comparing(Line::time))
                         .toList();
@@ -75,17 +75,17 @@ final class DiscardedWrites {
     }
 
     private Crash crash(DiskLoss loss) {
-        var all = loss.changes().stream().map(this::related).toList();
+        var all = loss.changes().stream().map(this::classify).toList();
         var best = all.stream().map(Related::relation).min(Comparator.naturalOrder());
         return new Crash(
                 loss,
                 all.stream()
                         .filter(it -> it.relation() == best.orElseThrow())
-                        .limit(CHANGES)
+                        .limit(MAX_CHANGES_PER_CRASH)
                         .toList());
     }
 
-    private Related related(Change change) {
+    private Related classify(Change change) {
         var call = change.madeAt().flatMap(this::writeAt);
         if (change instanceof LostWrite write) {
             var data = ESCAPE.matcher(write.data()).replaceAll(" ");
@@ -93,8 +93,8 @@ final class DiscardedWrites {
             var value =
                     mentions.valueIn(data)
                             .or(() ->
-                                    call.flatMap(ClientCall::written)
-                                            .filter(it -> Mentions.find(data, it, 0) >= 0));
+                                    call.flatMap(ClientCall::writtenValue)
+                                            .filter(it -> Mentions.indexOfWord(data, it, 0) >= 0));
             if (value.isPresent()) {
                 return new Related(change, Relation.CONTAINS, "; contains " + value.get());
             }
@@ -119,12 +119,18 @@ final class DiscardedWrites {
                         + loss.crash()
                         + " "
                         + summary(loss)
-                        + (crash.closest().isEmpty() ? "" : file));
-        for (var related : crash.closest()) {
-            var made = related.change().madeAt().map(at -> ", made at " + Timestamps.at(at));
-            text.add("\t" + Excerpts.line(related.change() + made.orElse("") + related.note()));
+                        + (crash.shownChanges().isEmpty() ? "" : file));
+        for (var related : crash.shownChanges()) {
+            var made =
+                    related.change()
+                            .madeAt()
+                            .map(at -> ", made at " + Timestamps.formatInstant(at));
+            text.add(
+                    "\t"
+                            + Excerpts.truncateLine(
+                                    related.change() + made.orElse("") + related.note()));
         }
-        return new Line(entry(loss), loss.time(), loss.host(), String.join("\n", text));
+        return new Line(crashEntry(loss), loss.time(), loss.host(), String.join("\n", text));
     }
 
     /// For example `discarded 12 unsynced changes`.
@@ -134,7 +140,7 @@ final class DiscardedWrites {
     }
 
     /// The event in which the host went down; a kill may precede the power failure.
-    private int entry(DiskLoss loss) {
+    private int crashEntry(DiskLoss loss) {
         int last = Trace.NO_CAUSE;
         for (var entry : run.trace().only(NodeCrashed.class)) {
             if (LogLine.host(entry).equals(loss.host()) && !entry.time().isAfter(loss.time())) {

@@ -97,12 +97,12 @@ public record Evidence(
     record Section(String title, Lines content) {}
 
     /// The possible causes, which come first.
-    Optional<Section> lead() {
+    Optional<Section> causesSection() {
         return causes.map(it -> new Section("Possible causes", it));
     }
 
     /// The suspects, which precede the operations.
-    Optional<Section> ranking() {
+    Optional<Section> suspectsSection() {
         var title =
                 passingRuns.isPresent()
                         ? "Suspicious log lines, best first [passing runs that have them too]"

@@ -40,7 +40,9 @@ public final class EvidenceHtml {
             var evidence = all.get(i);
             html.write(
                     "<details class=\"card evidence\"%s><summary><code>%s</code> at %s</summary>\n",
-                    i == 0 ? " open" : "", evidence.check(), Timestamps.at(evidence.time()));
+                    i == 0 ? " open" : "",
+                    evidence.check(),
+                    Timestamps.formatInstant(evidence.time()));
             new EvidenceHtml(evidence.keywords(), isInLog, html).write(evidence);
             evidence.dump().ifPresent(dump -> HostStacksHtml.write(dump, DUMP_BYTES / dumps, html));
             html.raw("</details>\n");
@@ -48,53 +50,55 @@ public final class EvidenceHtml {
     }
 
     /// Writes a titled list of lines.
-    static void section(String title, Lines lines, Html html) {
-        new EvidenceHtml(List.of(), _ -> false, html).section(title, lines);
+    static void writeSection(String title, Lines lines, Html html) {
+        new EvidenceHtml(List.of(), _ -> false, html).writeSection(title, lines);
     }
 
     private void write(Evidence evidence) {
         evidence.witness()
                 .ifPresentOrElse(
-                        line -> lines("quote", List.of(line)),
-                        () -> html.element("p", Html.capital(evidence.finding()) + "."));
-        evidence.lead().ifPresent(it -> section(it.title(), it.content()));
-        evidence.ranking().ifPresent(it -> section(it.title(), it.content()));
+                        line -> writeLines("quote", List.of(line)),
+                        () -> html.element("p", Html.capitalise(evidence.finding()) + "."));
+        evidence.causesSection().ifPresent(it -> writeSection(it.title(), it.content()));
+        evidence.suspectsSection().ifPresent(it -> writeSection(it.title(), it.content()));
         if (!evidence.operations().isEmpty()) {
             html.raw("<h3>Operations <small>bars show order, not duration</small></h3>\n");
             new OperationDiagram(evidence).write(html);
         }
-        evidence.sections().forEach(section -> section(section.title(), section.content()));
+        evidence.sections().forEach(section -> writeSection(section.title(), section.content()));
         if (evidence.faults().lines().isEmpty()) {
             html.raw("<p class=\"note\">No fault took effect before the failure.</p>\n");
         }
     }
 
-    private void section(String title, Lines content) {
+    private void writeSection(String title, Lines content) {
         html.element("h3", title);
-        int omitted = content.omitted() + lines("plain", content.lines());
+        int omitted = content.omitted() + writeLines("plain", content.lines());
         if (omitted > 0) {
             html.write("<p class=\"note\">… and %s more.</p>\n", Quantity.count(omitted));
         }
     }
 
     /// @return the number of lines that did not fit
-    private int lines(String style, List<Line> lines) {
+    private int writeLines(String style, List<Line> lines) {
         html.write("<div class=\"lines %s\">\n", style);
         int left = LIST_BYTES;
         int omitted = 0;
         for (var line : lines) {
-            var text = Html.part();
+            var text = Html.fragment();
             highlight(line.text(), values, text);
-            if (Excerpts.bytes(text) > left) {
+            if (Excerpts.utf8Length(text) > left) {
                 omitted++;
                 continue;
             }
-            left -= Excerpts.bytes(text);
+            left -= Excerpts.utf8Length(text);
             html.raw("<div><time>");
             if (isInLog.test(line.entry())) {
-                html.write("<a href=\"#l%s\">%s</a>", line.entry(), Timestamps.at(line.time()));
+                html.write(
+                        "<a href=\"#l%s\">%s</a>",
+                        line.entry(), Timestamps.formatInstant(line.time()));
             } else {
-                html.text(Timestamps.at(line.time()));
+                html.text(Timestamps.formatInstant(line.time()));
             }
             html.write("</time><b>%s</b>", line.host());
             html.raw("<span>" + text + "</span></div>\n");
@@ -110,7 +114,7 @@ public final class EvidenceHtml {
             int first = text.length();
             var found = "";
             for (var value : values) {
-                int at = Mentions.find(text, value, from);
+                int at = Mentions.indexOfWord(text, value, from);
                 if (at >= 0 && at < first) {
                     first = at;
                     found = value;

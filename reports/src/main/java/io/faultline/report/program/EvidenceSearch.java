@@ -43,16 +43,16 @@ import java.util.stream.Stream;
 /// lines, warnings and stalled threads.
 final class EvidenceSearch {
 
-    private static final int CHECKS = 5;
-    private static final int OPERATIONS = 8;
-    private static final int CONCURRENT_FAULTS = 3;
-    private static final int FAULTS = 12;
-    private static final int ROLES = 8;
+    private static final int MAX_CHECKS = 5;
+    private static final int MAX_OPERATIONS = 8;
+    private static final int MAX_CONCURRENT_FAULTS = 3;
+    private static final int MAX_FAULTS = 12;
+    private static final int MAX_ROLE_LINES = 8;
 
     /// The weights of the log lines of hosts that a failure does not implicate.
-    private static final double BYSTANDER = 0.5;
+    private static final double BYSTANDER_WEIGHT = 0.5;
 
-    private static final double EXONERATED = 0.25;
+    private static final double EXONERATED_WEIGHT = 0.25;
 
     private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.of("programs-up");
 
@@ -63,29 +63,30 @@ final class EvidenceSearch {
     private final ProgramRun run;
     private final Judgement check;
     private final Optional<Anomaly> anomaly;
-    private final Set<String> accused;
+    private final Set<String> implicatedHosts;
     private final Optional<Trace.Entry> witness;
     private final Optional<HostStacks> dump;
     private final SimTime time;
     private final List<ClientCall> calls;
     private final Mentions mentions;
     private final SimTime focus;
-    private final MentioningLines mentioned;
+    private final MentioningLines mentioningLines;
     private final WarningSummary warnings;
     private final BlockedThreads threads;
-    private final List<ClientCall> missing;
+    private final List<ClientCall> lostWrites;
     private final ReplicaComparison replicas;
     private final SuspectSearch suspects;
     private final StartupBanners banners;
-    private final SilentHosts silent;
-    private final Optional<Lines> trail;
-    private Optional<Line> quoted = Optional.empty();
+    private final SilentHosts silentHosts;
+    private final Optional<Lines> writeTrail;
+    private Optional<Line> witnessLine = Optional.empty();
 
     private EvidenceSearch(ProgramRun run, Judgement check) {
         this.run = run;
         this.check = check;
         anomaly = check.anomaly();
-        accused = check.hosts().stream().filter(run.hosts()::contains).collect(Collectors.toSet());
+        implicatedHosts =
+                check.hosts().stream().filter(run.hosts()::contains).collect(Collectors.toSet());
         witness =
                 anomaly.map(Anomaly::entry)
                         .or(() -> check.witness().stream().boxed().findFirst())
@@ -98,31 +99,33 @@ final class EvidenceSearch {
         calls = anomaly.map(this::callsOf).orElseGet(this::writesInLine);
         mentions = mentions();
         focus = focus();
-        mentioned = new MentioningLines(mentions, focus, detection());
-        warnings = new WarningSummary(firstFault(), time, focus, accused);
+        mentioningLines = new MentioningLines(mentions, focus, detectionTime());
+        warnings = new WarningSummary(firstFault(), time, focus, implicatedHosts);
         threads = new BlockedThreads(run.trace(), time, witness.map(Trace.Entry::index));
-        missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
-        replicas = ReplicaComparison.of(missing, run);
+        lostWrites = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
+        replicas = ReplicaComparison.of(lostWrites, run);
         var operation = calls.isEmpty() ? firstFault() : run.time(calls.getFirst().begin());
-        trail = anomaly.flatMap(it -> WriteTrail.of(it, run));
+        writeTrail = anomaly.flatMap(it -> WriteTrail.of(it, run));
         suspects =
-                new SuspectSearch(new Period(firstFault(), operation, completion()), hostWeights());
+                new SuspectSearch(
+                        new Period(firstFault(), operation, completionTime()), hostWeights());
         banners =
                 new StartupBanners(
                         run.trace(),
                         earlierFaults().map(InjectedFault::from).findFirst().orElse(time));
-        silent = new SilentHosts(run, time);
+        silentHosts = new SilentHosts(run, time);
     }
 
     /// When the failure was complete. A request that was sent again has caused its duplicate long
     /// before a read reveals it.
-    private SimTime completion() {
+    private SimTime completionTime() {
         boolean isResent =
-                missing.isEmpty()
+                lostWrites.isEmpty()
                         && calls.stream()
                                 .anyMatch(it ->
                                         run.history().attempts(it).size() > 1 && isDuplicated(it));
-        return trail.filter(it -> isResent && it.omitted() == 0)
+        return writeTrail
+                .filter(it -> isResent && it.omitted() == 0)
                 .map(it -> it.lines().getLast().time())
                 .orElse(time);
     }
@@ -130,21 +133,21 @@ final class EvidenceSearch {
     private boolean isDuplicated(ClientCall write) {
         return calls.stream()
                 .anyMatch(read ->
-                        Collections.frequency(read.items(), write.written().orElse("")) > 1);
+                        Collections.frequency(read.items(), write.writtenValue().orElse("")) > 1);
     }
 
     private Optional<Lines> causes() {
         var direct =
                 witness.map(it -> new PossibleCauses(run, it)).stream()
                         .flatMap(it ->
-                                Stream.of(it.duringCall(), it.origin(), it.crashes())
+                                Stream.of(it.eventsDuringCall(), it.valueOrigin(), it.crashes())
                                         .flatMap(lines -> lines));
         var lines =
                 Stream.concat(
                                 direct,
-                                missing.isEmpty() && anomaly.isPresent()
+                                lostWrites.isEmpty() && anomaly.isPresent()
                                         ? Stream.empty()
-                                        : silent.lines())
+                                        : silentHosts.lines())
                         .toList();
         return Optional.of(new Lines(lines, 0)).filter(_ -> !lines.isEmpty());
     }
@@ -152,15 +155,17 @@ final class EvidenceSearch {
     /// Clients mostly log symptoms, and a server that has all missing writes did not lose them.
     private ToDoubleFunction<String> hostWeights() {
         var clients = run.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
-        boolean areServersAccused = !clients.containsAll(accused);
+        boolean areServersAccused = !clients.containsAll(implicatedHosts);
         return host -> {
             if (clients.contains(host)) {
-                return EXONERATED;
+                return EXONERATED_WEIGHT;
             }
-            if (!areServersAccused || accused.contains(host)) {
+            if (!areServersAccused || implicatedHosts.contains(host)) {
                 return 1;
             }
-            return missing.isEmpty() ? BYSTANDER : replicas.diverged() ? EXONERATED : 1;
+            return lostWrites.isEmpty()
+                    ? BYSTANDER_WEIGHT
+                    : replicas.diverged() ? EXONERATED_WEIGHT : 1;
         };
     }
 
@@ -194,7 +199,7 @@ final class EvidenceSearch {
     static List<Evidence> in(ProgramRun run, Verdict verdict) {
         var evidence = new ArrayList<Evidence>();
         var dumped = new HashSet<SimTime>();
-        for (var search : searches(run, verdict, CHECKS)) {
+        for (var search : searches(run, verdict, MAX_CHECKS)) {
             evidence.add(search.evidence(search.dump.filter(it -> dumped.add(it.time()))));
         }
         return List.copyOf(evidence);
@@ -227,7 +232,7 @@ final class EvidenceSearch {
     private void read(LogRecord record) {
         var message = record.message();
         boolean isBanner =
-                banners.contains(message)
+                banners.isBanner(message)
                         && record.rootCause().isEmpty()
                         && mentions.valueIn(message.text()).isEmpty();
         if (!isWitness(message.entry()) && !isBanner) {
@@ -237,12 +242,12 @@ final class EvidenceSearch {
 
     private void read(LogLine line) {
         if (anomaly.isEmpty() && isWitness(line.entry())) {
-            quoted = Optional.of(line.excerpt(0));
+            witnessLine = Optional.of(line.excerpt(0));
         } else {
             warnings.read(line);
         }
-        silent.read(line);
-        mentioned.read(line);
+        silentHosts.read(line);
+        mentioningLines.read(line);
         threads.read(line);
     }
 
@@ -250,34 +255,38 @@ final class EvidenceSearch {
         // If another server has the writes, no crash of a third one explains their absence here.
 
         Predicate<String> suspect =
-                host -> !replicas.diverged() || accused.isEmpty() || accused.contains(host);
+                host ->
+                        !replicas.diverged()
+                                || implicatedHosts.isEmpty()
+                                || implicatedHosts.contains(host);
         var related =
                 RelatedLines.of(
                         run,
-                        warnings.identified(),
-                        missing.isEmpty() ? firstFault() : run.end(missing.getFirst()));
+                        warnings.warningsWithId(),
+                        lostWrites.isEmpty() ? firstFault() : run.end(lostWrites.getFirst()));
         return new Evidence(
                 check.name(),
-                Quantity.inMilliseconds(Excerpts.sentence(check.remark())),
+                Quantity.inMilliseconds(Excerpts.truncateSentence(check.remark())),
                 time,
                 focus,
-                quoted,
+                witnessLine,
                 causes(),
-                Optional.of(suspects.lines(run.passing())).filter(it -> !it.lines().isEmpty()),
-                Optional.of(run.passing().runs()).filter(it -> it > 0),
+                Optional.of(suspects.lines(run.passingRuns())).filter(it -> !it.lines().isEmpty()),
+                Optional.of(run.passingRuns().runCount()).filter(it -> it > 0),
                 calls.stream().map(this::operation).toList(),
                 concurrentFaults(),
-                mentions.values().stream().map(Excerpts::line).toList(),
-                trail,
-                mentioned.lines(),
-                anomaly.map(it -> LostWrites.faults(missing, it, suspect, run)).orElse(Lines.NONE),
+                mentions.values().stream().map(Excerpts::truncateLine).toList(),
+                writeTrail,
+                mentioningLines.lines(),
+                anomaly.map(it -> LostWrites.correlatedFaults(lostWrites, it, suspect, run))
+                        .orElse(Lines.NONE),
                 replicas.lines(),
                 faults(),
                 warnings.lines(threads.lines()),
                 threads.lines(),
-                new DiscardedWrites(run, mentions, calls).until(time, focus),
+                new DiscardedWrites(run, mentions, calls).linesUntil(time, focus),
                 roles(),
-                related.map(it -> it.comparedWith(missing.size()).lines()),
+                related.map(it -> it.withMissingCountRemark(lostWrites.size()).lines()),
                 related.map(RelatedLines::identifier),
                 shownDump);
     }
@@ -287,7 +296,7 @@ final class EvidenceSearch {
     }
 
     /// When the operation began that revealed the failure, or else the time of the failure.
-    private SimTime detection() {
+    private SimTime detectionTime() {
         return calls.stream()
                 .map(this::operation)
                 .filter(Operation::witness)
@@ -302,25 +311,25 @@ final class EvidenceSearch {
 
     /// The writes of the values that a forbidden line contains.
     private List<ClientCall> writesInLine() {
-        return printed()
+        return offendingText()
                 .map(line ->
                         run.calls().stream()
                                 .filter(call -> call.begin() < witness.orElseThrow().index())
                                 .filter(call -> writesValueIn(line, call))
-                                .limit(OPERATIONS)
+                                .limit(MAX_OPERATIONS)
                                 .toList())
                 .orElse(List.of());
     }
 
     private static boolean writesValueIn(String line, ClientCall call) {
-        return call.written()
+        return call.writtenValue()
                 .filter(value ->
                         new Mentions(List.of(value), call.object()).valueIn(line).isPresent())
                 .isPresent();
     }
 
     /// The forbidden line, or the message of the exception.
-    private Optional<String> printed() {
+    private Optional<String> offendingText() {
         return witness.map(entry ->
                         switch (entry.what()) {
                             case Printed it -> it.line();
@@ -328,7 +337,7 @@ final class EvidenceSearch {
                             case AssertionFailed it -> message(it.exception());
                             default -> "";
                         })
-                .map(Excerpts::line)
+                .map(Excerpts::truncateLine)
                 .filter(text -> !text.isEmpty());
     }
 
@@ -343,13 +352,13 @@ final class EvidenceSearch {
                     anomaly.map(Anomaly::values)
                             .orElseGet(() ->
                                     calls.stream()
-                                            .flatMap(call -> call.written().stream())
+                                            .flatMap(call -> call.writtenValue().stream())
                                             .distinct()
                                             .toList());
             return new Mentions(values, calls.getFirst().object());
         }
         // Loggers put the message last, after the names of threads and classes.
-        return printed().stream()
+        return offendingText().stream()
                 .flatMap(line -> IDENTIFIER.matcher(line).results())
                 .map(MatchResult::group)
                 .filter(word -> !run.hosts().contains(word))
@@ -368,7 +377,7 @@ final class EvidenceSearch {
                     .orElse(time);
         }
         return calls.stream()
-                .filter(call -> call.written().isPresent())
+                .filter(call -> call.writtenValue().isPresent())
                 .map(run::end)
                 .filter(end -> !end.isAfter(time))
                 .max(Comparator.naturalOrder())
@@ -378,7 +387,7 @@ final class EvidenceSearch {
     private Operation operation(ClientCall call) {
         return new Operation(
                 call.client(),
-                Excerpts.line(call.toString()),
+                Excerpts.truncateLine(call.toString()),
                 run.time(call.begin()),
                 run.end(call),
                 call.status(),
@@ -397,17 +406,17 @@ final class EvidenceSearch {
         var from = run.time(calls.getFirst().begin());
         var to = calls.stream().map(run::end).max(Comparator.naturalOrder()).orElseThrow();
         return earlierFaults()
-                .filter(fault -> fault.distance(from, to) == 0)
+                .filter(fault -> fault.distanceNanos(from, to) == 0)
                 .sorted(Comparator.comparingLong(this::distance))
-                .limit(CONCURRENT_FAULTS)
+                .limit(MAX_CONCURRENT_FAULTS)
                 .map(it -> new Fault(it.toString(), it.from(), it.to().orElse(run.end())))
                 .toList();
     }
 
     private long distance(InjectedFault fault) {
         return calls.stream()
-                .filter(call -> call.written().isPresent())
-                .mapToLong(call -> fault.distance(run.time(call.begin()), run.end(call)))
+                .filter(call -> call.writtenValue().isPresent())
+                .mapToLong(call -> fault.distanceNanos(run.time(call.begin()), run.end(call)))
                 .min()
                 .orElse(0);
     }
@@ -417,26 +426,32 @@ final class EvidenceSearch {
     }
 
     private Optional<Lines> roles() {
-        var roles = new NearestInTime<Line>(focus, ROLES);
+        var roles = new NearestInTime<Line>(focus, MAX_ROLE_LINES);
         for (var it : run.rolePeriods()) {
             if (!it.from().isAfter(time)) {
-                var until = it.to().equals(run.end()) ? "" : ", until " + Timestamps.at(it.to());
+                var until =
+                        it.to().equals(run.end())
+                                ? ""
+                                : ", until " + Timestamps.formatInstant(it.to());
                 roles.add(
                         it.from(), new Line(it.entry(), it.from(), it.host(), it.roles() + until));
             }
         }
-        return Optional.of(new Lines(roles.inOrder(), roles.omitted()))
+        return Optional.of(new Lines(roles.inInsertionOrder(), roles.omittedCount()))
                 .filter(it -> !it.lines().isEmpty());
     }
 
     private Lines faults() {
-        var faults = new NearestInTime<Line>(focus, FAULTS);
+        var faults = new NearestInTime<Line>(focus, MAX_FAULTS);
         earlierFaults()
                 .forEach(fault -> {
-                    var until = fault.to().map(to -> ", until " + Timestamps.at(to)).orElse("");
+                    var until =
+                            fault.to()
+                                    .map(to -> ", until " + Timestamps.formatInstant(to))
+                                    .orElse("");
                     faults.add(
                             fault.from(), new Line(fault.entry(), fault.from(), "", fault + until));
                 });
-        return new Lines(faults.inOrder(), faults.omitted());
+        return new Lines(faults.inInsertionOrder(), faults.omittedCount());
     }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 /// plain text for a terminal.
 public final class EvidenceText {
 
-    private static final int TIME = 10;
+    private static final int TIME_COLUMN_WIDTH = 10;
 
     /// The number of stacks of each host that are shown with their frames.
-    private static final int FULL_STACKS = 2;
+    private static final int MAX_FULL_STACKS = 2;
 
     private EvidenceText() {}
 
@@ -30,10 +30,10 @@ public final class EvidenceText {
                                         new Lines(List.of(line), 0),
                                         evidence.focus(),
                                         limit)));
-        evidence.lead()
+        evidence.causesSection()
                 .ifPresent(it ->
                         text.addAll(section(it.title(), it.content(), evidence.focus(), limit)));
-        evidence.ranking()
+        evidence.suspectsSection()
                 .ifPresent(it -> {
                     var best = it.content().lines().stream().limit(limit).toList();
                     text.addAll(section(it.title(), new Lines(best, 0), evidence.focus(), limit));
@@ -57,7 +57,7 @@ public final class EvidenceText {
                 List.of(
                         "",
                         "Thread dumps at "
-                                + Timestamps.at(dump.time())
+                                + Timestamps.formatInstant(dump.time())
                                 + " (explain.html has all frames)"));
         for (var host : dump.hosts()) {
             text.add("  " + host.name() + ": " + host.summary());
@@ -66,14 +66,14 @@ public final class EvidenceText {
                 var stack = host.stacks().get(i);
                 if (i >= limit) {
                     omitted += stack.count();
-                } else if (i < FULL_STACKS || stack.isContended(host.stacks())) {
+                } else if (i < MAX_FULL_STACKS || stack.isContended(host.stacks())) {
                     text.add("    " + stack.title());
                     stack.frames().stream().limit(limit).forEach(it -> text.add("        " + it));
                     if (stack.frames().size() > limit) {
                         text.add("        …");
                     }
                 } else {
-                    text.add("    " + stack.title() + " " + stack.place());
+                    text.add("    " + stack.title() + " " + stack.location());
                 }
             }
             if (omitted > 0) {
@@ -88,23 +88,27 @@ public final class EvidenceText {
         var shown = new NearestInTime<Line>(focus, limit);
         lines.lines().forEach(line -> shown.add(line.time(), line));
         int width = lines.lines().stream().mapToInt(it -> it.host().length()).max().orElse(0);
-        for (var line : shown.inOrder()) {
+        for (var line : shown.inInsertionOrder()) {
             var parts = line.text().replace("\t", "    ").split("\n", -1);
             text.add(row(line.time(), line.host(), width, parts[0]));
             for (int i = 1; i < parts.length; i++) {
-                text.add(" ".repeat(TIME + 2) + parts[i]);
+                text.add(" ".repeat(TIME_COLUMN_WIDTH + 2) + parts[i]);
             }
         }
-        int omitted = lines.omitted() + shown.omitted();
+        int omitted = lines.omitted() + shown.omittedCount();
         if (omitted > 0) {
-            text.add(" ".repeat(TIME + 2) + "… and " + Quantity.count(omitted) + " more");
+            text.add(
+                    " ".repeat(TIME_COLUMN_WIDTH + 2)
+                            + "… and "
+                            + Quantity.count(omitted)
+                            + " more");
         }
         return text;
     }
 
     static String row(SimTime time, String host, int width, String text) {
-        var at = Timestamps.at(time);
-        return " ".repeat(Math.max(0, TIME - at.length()))
+        var at = Timestamps.formatInstant(time);
+        return " ".repeat(Math.max(0, TIME_COLUMN_WIDTH - at.length()))
                 + at
                 + "  "
                 + (width == 0 ? "" : host + " ".repeat(width - host.length() + 2))

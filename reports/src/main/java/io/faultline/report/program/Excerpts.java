@@ -9,48 +9,55 @@ import java.util.Collection;
 public final class Excerpts {
 
     /// The number of characters of a line that are shown.
-    static final int LINE = 320;
+    static final int MAX_LINE_LENGTH = 320;
 
-    private static final int SENTENCE = 1_000;
-    private static final int NAMED = 6;
+    private static final int MAX_SENTENCE_LENGTH = 1_000;
+    private static final int MAX_LISTED_NAMES = 6;
 
     private Excerpts() {}
 
     /// Shortens a finding, which may quote the message of an exception.
-    public static String sentence(String text) {
-        return text.length() <= SENTENCE ? text : text.substring(0, boundary(text, SENTENCE)) + "…";
+    public static String truncateSentence(String text) {
+        return text.length() <= MAX_SENTENCE_LENGTH
+                ? text
+                : text.substring(0, codePointBoundary(text, MAX_SENTENCE_LENGTH)) + "…";
     }
 
-    static String line(String text) {
-        return around(text, 0);
+    static String truncateLine(String text) {
+        return excerptAround(text, 0);
     }
 
     /// A printable excerpt that includes the character at `position`.
-    static String around(String text, int position) {
-        if (text.length() <= LINE) {
-            return Printable.of(text);
+    static String excerptAround(String text, int position) {
+        if (text.length() <= MAX_LINE_LENGTH) {
+            return Printable.sanitize(text);
         }
-        int length = position < LINE / 2 ? LINE : LINE / 2;
-        int from = position < LINE / 2 ? 0 : boundary(text, position - LINE / 8);
-        int to = boundary(text, Math.min(text.length(), from + length));
+        int length = position < MAX_LINE_LENGTH / 2 ? MAX_LINE_LENGTH : MAX_LINE_LENGTH / 2;
+        int from =
+                position < MAX_LINE_LENGTH / 2
+                        ? 0
+                        : codePointBoundary(text, position - MAX_LINE_LENGTH / 8);
+        int to = codePointBoundary(text, Math.min(text.length(), from + length));
         return (from > 0 ? "…" : "")
-                + Printable.of(text.substring(from, to))
+                + Printable.sanitize(text.substring(from, to))
                 + (to < text.length() ? "…" : "");
     }
 
-    private static int boundary(String text, int index) {
+    private static int codePointBoundary(String text, int index) {
         boolean splitsPair = index < text.length() && Character.isLowSurrogate(text.charAt(index));
         return splitsPair ? index - 1 : index;
     }
 
     /// For example `a, b, c and 4 more`.
-    static String list(Collection<String> names) {
-        var named = String.join(", ", names.stream().limit(NAMED).toList());
-        return names.size() <= NAMED ? named : named + " and " + (names.size() - NAMED) + " more";
+    static String abbreviatedList(Collection<String> names) {
+        var named = String.join(", ", names.stream().limit(MAX_LISTED_NAMES).toList());
+        return names.size() <= MAX_LISTED_NAMES
+                ? named
+                : named + " and " + (names.size() - MAX_LISTED_NAMES) + " more";
     }
 
     /// The size of text or markup in UTF-8.
-    public static int bytes(Object text) {
+    public static int utf8Length(Object text) {
         return text.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 }

@@ -12,17 +12,17 @@ import java.util.List;
 public record FindingBar(SimTime from, SimTime to, String label, String title) {
 
     private static final int HEIGHT = 18;
-    private static final int ROWS = 8;
+    private static final int MAX_ROWS = 8;
 
     /// One lane with all bars; none without bars.
     static List<Lane> lanes(List<FindingBar> bars) {
-        var rows = new RowLayout(ROWS);
+        var rows = new RowLayout(MAX_ROWS);
         var marks = new ArrayList<Mark>();
         for (var bar : bars) {
-            int y = 2 + rows.place(bar.from, bar.to) * (HEIGHT + 2);
+            int y = 2 + rows.assignRow(bar.from, bar.to) * (HEIGHT + 2);
             marks.add(new Mark(bar.from, bar.to, y, HEIGHT, "f-queued", bar.label, bar::title));
         }
-        var lane = new Lane("findings", 2 + rows.count() * (HEIGHT + 2));
+        var lane = new Lane("findings", 2 + rows.rowCount() * (HEIGHT + 2));
         marks.forEach(lane::add);
         return bars.isEmpty() ? List.of() : List.of(lane);
     }

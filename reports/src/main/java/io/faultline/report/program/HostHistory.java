@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /// same form, and the first mention of each such identifier in the suspicious line.
 final class HostHistory {
 
-    private static final int FOLLOWED = 6;
+    private static final int MAX_TRACKED_IDENTIFIERS = 6;
 
     private final Line target;
     private final String identifier;
     private final String template;
-    private final List<String> followed;
+    private final List<String> trackedIdentifiers;
     private final Set<String> seen = new HashSet<>(); // looked up, never iterated
-    private final List<Line> firsts = new ArrayList<>();
+    private final List<Line> firstOccurrences = new ArrayList<>();
     private Optional<Line> restart = Optional.empty();
     private Optional<Line> last = Optional.empty();
 
@@ -32,7 +32,10 @@ final class HostHistory {
         this.target = target;
         this.identifier = identifier;
         template = LogTemplate.of(target.text());
-        followed = Identifiers.like(identifier, target.text()).stream().limit(FOLLOWED).toList();
+        trackedIdentifiers =
+                Identifiers.similarTo(identifier, target.text()).stream()
+                        .limit(MAX_TRACKED_IDENTIFIERS)
+                        .toList();
     }
 
     void read(LogLine line) {
@@ -43,7 +46,7 @@ final class HostHistory {
             restart = Optional.of(line.excerpt(0));
             last = Optional.empty();
             seen.clear();
-            firsts.clear();
+            firstOccurrences.clear();
         } else if (line.source() == Source.OUTPUT
                 && line.text().contains(Identifiers.prefix(identifier))) {
             add(line.message(0));
@@ -51,18 +54,18 @@ final class HostHistory {
     }
 
     private void add(Line line) {
-        var words = Identifiers.like(identifier, line.text());
+        var words = Identifiers.similarTo(identifier, line.text());
         if (words.isEmpty()) {
             return;
         }
-        boolean isNew = seen.addAll(words.stream().filter(followed::contains).toList());
+        boolean isNew = seen.addAll(words.stream().filter(trackedIdentifiers::contains).toList());
         if (!LogTemplate.of(line.text()).equals(template)) {
             last = Optional.of(line);
         } else if (words.contains(identifier)) {
             isNew |= seen.add(template);
         }
-        if (isNew || firsts.isEmpty()) {
-            firsts.add(line);
+        if (isNew || firstOccurrences.isEmpty()) {
+            firstOccurrences.add(line);
         }
     }
 
@@ -72,6 +75,7 @@ final class HostHistory {
     }
 
     Stream<Line> lines() {
-        return Stream.of(restart.stream(), firsts.stream(), last.stream()).flatMap(it -> it);
+        return Stream.of(restart.stream(), firstOccurrences.stream(), last.stream())
+                .flatMap(it -> it);
     }
 }

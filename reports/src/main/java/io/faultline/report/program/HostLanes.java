@@ -22,14 +22,14 @@ import java.util.Map;
 /// with its state, its roles, the faults that hit it and its warnings.
 final class HostLanes {
 
-    private static final int BAR = 18;
-    private static final int TICKS = 6;
-    private static final int STRIP = 14;
-    private static final int FAULT_ROWS = 6;
+    private static final int BAR_HEIGHT = 18;
+    private static final int TICK_HEIGHT = 6;
+    private static final int STRIP_HEIGHT = 14;
+    private static final int MAX_FAULT_ROWS = 6;
     private static final int TICKS_PER_RUN = 400;
 
     /// A stretch of a host's time that has a label.
-    private record Period(SimTime from, String label, String ink) {}
+    private record Period(SimTime from, String label, String cssClass) {}
 
     private final ProgramRun run;
     private final Map<String, List<Mark>> marks = new LinkedHashMap<>();
@@ -41,11 +41,11 @@ final class HostLanes {
 
     static List<Lane> of(ProgramRun run, List<Evidence> evidence) {
         var hosts = new HostLanes(run);
-        hosts.states();
-        hosts.roles();
-        hosts.faults();
-        hosts.warnings();
-        evidence.stream().limit(1).forEach(hosts::mentions);
+        hosts.drawStates();
+        hosts.drawRoles();
+        hosts.drawFaults();
+        hosts.drawWarnings();
+        evidence.stream().limit(1).forEach(hosts::drawMentions);
         var lanes = new ArrayList<Lane>();
         if (!run.faults().isEmpty()) {
             lanes.add(hosts.faultLane());
@@ -58,20 +58,21 @@ final class HostLanes {
         var lane =
                 new Lane(
                         name,
-                        marks.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR) + 2);
+                        marks.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR_HEIGHT)
+                                + 2);
         marks.forEach(lane::add);
         return lane;
     }
 
     private Lane faultLane() {
-        var rows = new RowLayout(FAULT_ROWS);
+        var rows = new RowLayout(MAX_FAULT_ROWS);
         var bars = new ArrayList<Mark>();
         for (var fault : run.faults()) {
             var to = fault.to().orElse(run.end());
-            int y = 2 + rows.place(fault.from(), to) * (BAR + 2);
+            int y = 2 + rows.assignRow(fault.from(), to) * (BAR_HEIGHT + 2);
             var ink = fault.tookEffect() ? "f-fault" : "f-phase";
             var label = fault.tookEffect() ? fault.summary() : "no effect";
-            bars.add(bar(fault.from(), to, y, BAR, ink, label, fault.toString()));
+            bars.add(bar(fault.from(), to, y, BAR_HEIGHT, ink, label, fault.toString()));
         }
         return lane("faults", bars);
     }
@@ -85,7 +86,12 @@ final class HostLanes {
                 height,
                 ink,
                 label,
-                () -> title + ", " + Timestamps.at(from) + " to " + Timestamps.at(to));
+                () ->
+                        title
+                                + ", "
+                                + Timestamps.formatInstant(from)
+                                + " to "
+                                + Timestamps.formatInstant(to));
     }
 
     private void add(String host, Mark mark) {
@@ -97,7 +103,7 @@ final class HostLanes {
                 });
     }
 
-    private void states() {
+    private void drawStates() {
         var current = new HashMap<String, Period>(); // looked up, never iterated
         var beforePause = new HashMap<String, Period>(); // looked up, never iterated
         for (var entry :
@@ -113,11 +119,12 @@ final class HostLanes {
                                 NodeResumed.class)) {
             var host = LogLine.host(entry);
             var ended = current.remove(host);
-            draw(host, ended, entry.time(), TICKS, BAR);
+            draw(host, ended, entry.time(), TICK_HEIGHT, BAR_HEIGHT);
             if (entry.what() instanceof NodeResumed) {
                 var resumed = beforePause.containsKey(host) ? beforePause.remove(host) : ended;
                 if (resumed != null) {
-                    current.put(host, new Period(entry.time(), resumed.label(), resumed.ink()));
+                    current.put(
+                            host, new Period(entry.time(), resumed.label(), resumed.cssClass()));
                 }
                 continue;
             }
@@ -129,7 +136,8 @@ final class HostLanes {
                 current.put(host, period(entry));
             }
         }
-        run.hosts().forEach(host -> draw(host, current.get(host), run.end(), TICKS, BAR));
+        run.hosts()
+                .forEach(host -> draw(host, current.get(host), run.end(), TICK_HEIGHT, BAR_HEIGHT));
     }
 
     private Period period(Trace.Entry entry) {
@@ -143,52 +151,69 @@ final class HostLanes {
                     default -> HostState.UP;
                 };
         var code = entry.what() instanceof ProgramExited(int it) ? " with code " + it : "";
-        return new Period(entry.time(), state.description() + code, state.ink());
+        return new Period(entry.time(), state.description() + code, state.cssClass());
     }
 
     private void draw(String host, Period period, SimTime to, int y, int height) {
         if (period != null) {
             var label = period.label();
-            add(host, bar(period.from(), to, y, height, period.ink(), label, host + ": " + label));
+            add(
+                    host,
+                    bar(
+                            period.from(),
+                            to,
+                            y,
+                            height,
+                            period.cssClass(),
+                            label,
+                            host + ": " + label));
         }
     }
 
     /// The top of the next free strip below a host's bar.
-    private Map<String, Integer> nextStrips() {
+    private Map<String, Integer> nextStripTops() {
         var tops = new HashMap<String, Integer>(); // looked up, never iterated
         marks.forEach((host, list) ->
                 tops.put(
                         host,
-                        list.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR) + 1));
+                        list.stream().mapToInt(it -> it.y() + it.height()).max().orElse(BAR_HEIGHT)
+                                + 1));
         return tops;
     }
 
-    private void roles() {
-        var tops = nextStrips();
+    private void drawRoles() {
+        var tops = nextStripTops();
         for (var it : run.rolePeriods()) {
             var period = new Period(it.from(), it.roles(), "f-detecting");
-            draw(it.host(), period, it.to(), tops.getOrDefault(it.host(), 0), STRIP);
+            draw(it.host(), period, it.to(), tops.getOrDefault(it.host(), 0), STRIP_HEIGHT);
         }
     }
 
     /// Faults that do not show in a host's state, and cuts of its links.
-    private void faults() {
-        var tops = nextStrips();
+    private void drawFaults() {
+        var tops = nextStripTops();
         for (var fault : run.faults()) {
             var to = fault.to().orElse(run.end());
-            if (fault.changedHosts() || !fault.tookEffect()) {
+            if (fault.hasChangedHosts() || !fault.tookEffect()) {
                 continue;
             }
             for (var host : fault.hosts()) {
                 int y = tops.get(host);
                 add(
                         host,
-                        bar(fault.from(), to, y, STRIP, "f-fault", fault.kind(), fault.toString()));
+                        bar(
+                                fault.from(),
+                                to,
+                                y,
+                                STRIP_HEIGHT,
+                                "f-fault",
+                                fault.kind(),
+                                fault.toString()));
             }
         }
-        var below = nextStrips();
+        var below = nextStripTops();
         for (var cut : LinkCut.in(run)) {
-            var peers = Excerpts.list(cut.peers());
+            var peers = Excerpts.abbreviatedList(cut.peers());
             var label = "cut from " + peers;
             int y = below.get(cut.host());
             add(
@@ -197,14 +222,14 @@ final class HostLanes {
                             cut.from(),
                             cut.to(),
                             y,
-                            STRIP,
+                            STRIP_HEIGHT,
                             "f-fault",
                             label,
                             cut.host() + " cannot reach " + peers));
         }
     }
 
-    private void warnings() {
+    private void drawWarnings() {
         var last = new HashMap<String, Long>(); // looked up, never iterated
         long gap = run.end().nanos() / TICKS_PER_RUN;
         MergedLog.read(
@@ -213,14 +238,17 @@ final class HostLanes {
                     long now = line.time().nanos();
                     if (line.isProblem() && now - last.getOrDefault(line.host(), -gap) >= gap) {
                         last.put(line.host(), now);
-                        var title = Timestamps.at(line.time()) + " " + Excerpts.line(line.text());
+                        var title =
+                                Timestamps.formatInstant(line.time())
+                                        + " "
+                                        + Excerpts.truncateLine(line.text());
                         add(
                                 line.host(),
                                 new Mark(
                                         line.time(),
                                         line.time(),
                                         0,
-                                        TICKS - 1,
+                                        TICK_HEIGHT - 1,
                                         "f-bad",
                                         "",
                                         () -> title));
@@ -228,18 +256,18 @@ final class HostLanes {
                 });
     }
 
-    private void mentions(Evidence evidence) {
+    private void drawMentions(Evidence evidence) {
         for (var line : evidence.mentions().lines()) {
             add(
                     line.host(),
                     new Mark(
                             line.time(),
                             line.time(),
-                            TICKS + BAR / 2,
+                            TICK_HEIGHT + BAR_HEIGHT / 2,
                             0,
                             "f-found",
                             "",
-                            () -> Timestamps.at(line.time()) + " " + line.text()));
+                            () -> Timestamps.formatInstant(line.time()) + " " + line.text()));
         }
     }
 }

@@ -30,7 +30,7 @@ public record HostLine(SimTime time, String host, int start, Origin origin, Stri
 
     /// Formats a time with nanosecond precision, so that passing it to `--from` or `--to` selects
     /// exactly this line.
-    public static String stamp(SimTime time) {
+    public static String formatTimestamp(SimTime time) {
         var seconds = Long.toString(time.nanos() / SECOND);
         var fraction = Long.toString(SECOND + time.nanos() % SECOND).substring(1);
         return padding(seconds, SECONDS_WIDTH) + seconds + "." + fraction + "s";
@@ -43,7 +43,7 @@ public record HostLine(SimTime time, String host, int start, Origin origin, Stri
     @Override
     public String toString() {
         var name = host.isEmpty() ? "-" : host;
-        return stamp(time)
+        return formatTimestamp(time)
                 + " "
                 + name
                 + padding(name, HOST_WIDTH)

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 public record HostStacks(SimTime time, List<Host> hosts) {
 
     /// The characters of all frames together, shared equally among the hosts.
-    private static final int CHARACTERS = 800_000;
+    private static final int MAX_TOTAL_CHARACTERS = 800_000;
 
-    private static final int FRAMES = 256;
-    private static final int NAMES = 3;
+    private static final int MAX_FRAMES = 256;
+    private static final int MAX_THREAD_NAMES = 3;
 
     /// @param state `up`, `paused` or `down`
     /// @param omitted the number of threads whose stacks did not fit
@@ -39,29 +39,33 @@ public record HostStacks(SimTime time, List<Host> hosts) {
     /// @param frames frames and locks, innermost first
     public record Stack(List<String> threads, int count, String state, List<String> frames) {
 
-        private static final List<String> JDK = List.of("at java.", "at jdk.", "at sun.");
+        private static final List<String> JDK_PREFIXES = List.of("at java.", "at jdk.", "at sun.");
 
         /// The stack of one thread.
         public static Stack of(String thread, Thread.State state, List<String> frames) {
             return new Stack(List.of(thread), 1, state.name(), frames);
         }
 
-        private Stack and(Stack same) {
-            var names = Stream.concat(threads.stream(), same.threads.stream()).limit(NAMES);
+        private Stack merge(Stack same) {
+            var names =
+                    Stream.concat(threads.stream(), same.threads.stream()).limit(MAX_THREAD_NAMES);
             return new Stack(names.toList(), count + same.count, state, frames);
         }
 
         private Stack printable() {
-            var shown = new ArrayList<>(frames.stream().limit(FRAMES).map(Excerpts::line).toList());
-            if (frames.size() > FRAMES) {
-                shown.add("… and " + Quantity.count(frames.size() - FRAMES) + " more");
+            var shown =
+                    new ArrayList<>(
+                            frames.stream().limit(MAX_FRAMES).map(Excerpts::truncateLine).toList());
+            if (frames.size() > MAX_FRAMES) {
+                shown.add("… and " + Quantity.count(frames.size() - MAX_FRAMES) + " more");
             }
-            return new Stack(threads.stream().map(Excerpts::line).toList(), count, state, shown);
+            return new Stack(
+                    threads.stream().map(Excerpts::truncateLine).toList(), count, state, shown);
         }
 
         /// Whether a frame belongs to the program or one of its libraries.
-        private static boolean isOwn(String frame) {
-            return frame.startsWith("at ") && JDK.stream().noneMatch(frame::startsWith);
+        private static boolean isApplicationFrame(String frame) {
+            return frame.startsWith("at ") && JDK_PREFIXES.stream().noneMatch(frame::startsWith);
         }
 
         /// Whether its threads wait for a lock, or hold one for which others wait.
@@ -85,7 +89,7 @@ public record HostStacks(SimTime time, List<Host> hosts) {
             if (threads.contains("main")) {
                 return 0;
             }
-            return frames.stream().anyMatch(Stack::isOwn) ? 1 : 2;
+            return frames.stream().anyMatch(Stack::isApplicationFrame) ? 1 : 2;
         }
 
         /// For example `"a", "b", "c" and 7 more: WAITING`.
@@ -100,9 +104,9 @@ public record HostStacks(SimTime time, List<Host> hosts) {
 
         /// The innermost frame outside the JDK and the JDK method that it calls, or else the
         /// innermost frame.
-        String place() {
+        String location() {
             var calls = frames.stream().filter(frame -> frame.startsWith("at ")).toList();
-            int own = (int) calls.stream().takeWhile(frame -> !isOwn(frame)).count();
+            int own = (int) calls.stream().takeWhile(frame -> !isApplicationFrame(frame)).count();
             if (own == 0 || own == calls.size()) {
                 return calls.isEmpty() ? "" : calls.getFirst();
             }
@@ -115,13 +119,14 @@ public record HostStacks(SimTime time, List<Host> hosts) {
 
     /// Groups, sorts and bounds the stacks of hosts that list each thread separately.
     public static HostStacks grouped(SimTime time, List<Host> hosts) {
-        int budget = CHARACTERS / Math.max(1, hosts.size());
+        int budget = MAX_TOTAL_CHARACTERS / Math.max(1, hosts.size());
         return new HostStacks(time, hosts.stream().map(host -> grouped(host, budget)).toList());
     }
 
     private static Host grouped(Host host, int budget) {
         var groups = new LinkedHashMap<List<Object>, Stack>();
-        host.stacks().forEach(it -> groups.merge(List.of(it.state(), it.frames()), it, Stack::and));
+        host.stacks()
+                .forEach(it -> groups.merge(List.of(it.state(), it.frames()), it, Stack::merge));
         var all = List.copyOf(groups.values());
         var waiting = all.stream().filter(Stack::waitsForLock).toList();
         var order =

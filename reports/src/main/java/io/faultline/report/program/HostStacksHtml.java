@@ -10,7 +10,7 @@ import io.faultline.report.text.Quantity;
 final class HostStacksHtml {
 
     /// Hosts with more stacks than this begin collapsed.
-    private static final int OPEN = 12;
+    private static final int MAX_EXPANDED_STACKS = 12;
 
     private HostStacksHtml() {}
 
@@ -18,7 +18,7 @@ final class HostStacksHtml {
     static void write(HostStacks dump, int budget, Html html) {
         html.write(
                 "<h3>Thread dumps at %s <small>identical stacks are grouped</small></h3>\n",
-                Timestamps.at(dump.time()));
+                Timestamps.formatInstant(dump.time()));
         dump.hosts().forEach(host -> write(host, budget / dump.hosts().size(), html));
     }
 
@@ -28,7 +28,7 @@ final class HostStacksHtml {
             return;
         }
         boolean isOpen =
-                host.stacks().size() <= OPEN
+                host.stacks().size() <= MAX_EXPANDED_STACKS
                         || host.stacks().stream().anyMatch(Stack::waitsForLock);
         html.write(
                 "<details class=\"dump\"%s><summary><b>%s</b>: %s</summary>\n",
@@ -37,8 +37,8 @@ final class HostStacksHtml {
         int omitted = host.omitted();
         for (var stack : host.stacks()) {
             var markup = markup(stack, stack.isContended(host.stacks()));
-            if (Excerpts.bytes(markup) <= left) {
-                left -= Excerpts.bytes(markup);
+            if (Excerpts.utf8Length(markup) <= left) {
+                left -= Excerpts.utf8Length(markup);
                 html.raw(markup);
             } else {
                 omitted += stack.count();
@@ -54,10 +54,10 @@ final class HostStacksHtml {
     }
 
     private static String markup(Stack stack, boolean isOpen) {
-        var html = Html.part();
+        var html = Html.fragment();
         html.write(
                 "<details%s><summary><b>%s</b> %s</summary><pre>",
-                isOpen ? " open" : "", stack.title(), stack.place());
+                isOpen ? " open" : "", stack.title(), stack.location());
         stack.frames().forEach(frame -> html.text(frame + "\n"));
         html.raw("</pre></details>\n");
         return html.toString();

@@ -14,11 +14,11 @@ enum HostState {
     HUNG("hung", "f-queued");
 
     private final String label;
-    private final String ink;
+    private final String cssClass;
 
-    HostState(String label, String ink) {
+    HostState(String label, String cssClass) {
         this.label = label;
-        this.ink = ink;
+        this.cssClass = cssClass;
     }
 
     /// Tells a kill from a power failure; the trace records both as `node-crashed`.
@@ -33,7 +33,7 @@ enum HostState {
     }
 
     /// The CSS class that fills its bar.
-    String ink() {
-        return ink;
+    String cssClass() {
+        return cssClass;
     }
 }

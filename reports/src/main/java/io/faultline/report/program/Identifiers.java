@@ -11,22 +11,23 @@ import java.util.regex.Pattern;
 final class Identifiers {
 
     private static final String WORD = "(?<=[\\s=])(?=[\\w-]*\\d)(?=[\\w-]*[A-Za-z])[\\w-]{5,}";
-    private static final Pattern ANY = Pattern.compile(WORD);
-    private static final Pattern LAST = Pattern.compile(WORD + "(?=\\.?$)");
+    private static final Pattern IDENTIFIER = Pattern.compile(WORD);
+    private static final Pattern TRAILING_IDENTIFIER = Pattern.compile(WORD + "(?=\\.?$)");
 
     private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}+");
 
     private Identifiers() {}
 
     /// The identifier with which a message ends.
-    static Optional<String> last(String message) {
-        return LAST.matcher(message).results().map(MatchResult::group).findFirst();
+    static Optional<String> trailingIdentifier(String message) {
+        return TRAILING_IDENTIFIER.matcher(message).results().map(MatchResult::group).findFirst();
     }
 
     /// The identifiers of a message that look like an example: they begin alike, and have about the
     /// same length.
-    static List<String> like(String example, String message) {
-        return ANY.matcher(message)
+    static List<String> similarTo(String example, String message) {
+        return IDENTIFIER
+                .matcher(message)
                 .results()
                 .map(MatchResult::group)
                 .filter(word -> word.startsWith(prefix(example)))
@@ -35,7 +36,7 @@ final class Identifiers {
     }
 
     /// The value of an identifier such as `0x4000e`.
-    static Optional<BigInteger> position(String identifier) {
+    static Optional<BigInteger> numericValue(String identifier) {
         return Optional.of(identifier)
                 .filter(HEXADECIMAL.asMatchPredicate())
                 .map(it -> new BigInteger(it.substring(2), 16));

@@ -31,15 +31,16 @@ final class InjectedFault {
     private static final Pattern SEPARATOR = Pattern.compile("[^\\w=-]+");
 
     /// Parts of a selector that choose only some of the hosts that it names.
-    private static final Pattern SUBSET = Pattern.compile("\\b(count|share|role|whole): ");
+    private static final Pattern SUBSET_SELECTOR = Pattern.compile("\\b(count|share|role|whole): ");
 
-    private static final Set<String> CUTS = Set.of("isolation", "bridge", "majorities-ring");
+    private static final Set<String> NETWORK_PARTITION_KINDS =
+            Set.of("isolation", "bridge", "majorities-ring");
 
     private final FaultInjected fault;
     private final int entry;
     private final SimTime from;
     private final SortedSet<String> hosts = new TreeSet<>();
-    private final Set<Integer> effects = new HashSet<>(); // looked up, never iterated
+    private final Set<Integer> effectEntries = new HashSet<>(); // looked up, never iterated
     private Optional<SimTime> to = Optional.empty();
     private Optional<String> firstAffected = Optional.empty();
     private Optional<String> sides = Optional.empty();
@@ -74,33 +75,33 @@ final class InjectedFault {
                                 .ifPresent(
                                         fault -> fault.firstAffected = Optional.of(entry.actor()));
                 default ->
-                        InjectionId.behind(entry, trace)
+                        InjectionId.rootCauseOf(entry, trace)
                                 .map(faults::get)
                                 .filter(fault -> fault.to.isEmpty())
-                                .ifPresent(fault -> fault.hit(entry));
+                                .ifPresent(fault -> fault.recordEffect(entry));
             }
         }
-        faults.values().forEach(fault -> fault.locate(hosts, cuts));
+        faults.values().forEach(fault -> fault.resolveTargets(hosts, cuts));
         return new ArrayList<>(faults.values());
     }
 
-    private void hit(Trace.Entry effect) {
-        effects.add(effect.index());
+    private void recordEffect(Trace.Entry effect) {
+        effectEntries.add(effect.index());
         hosts.add(LogLine.host(effect));
     }
 
     /// Finds the targets of a fault that changed no host's state, such as a slow disk.
-    private void locate(Set<String> known, List<NetworkPartitionState> cuts) {
+    private void resolveTargets(Set<String> known, List<NetworkPartitionState> cuts) {
         if (!hosts.isEmpty()) {
             return;
         }
-        if (kind().endsWith("split") || CUTS.contains(kind())) {
+        if (kind().endsWith("split") || NETWORK_PARTITION_KINDS.contains(kind())) {
             sides =
                     cuts.stream()
-                            .filter(cut -> cut.since().equals(from) && !cut.isWhole())
+                            .filter(cut -> cut.since().equals(from) && !cut.isFullyConnected())
                             .findFirst()
                             .map(cut -> sides(cut, known));
-        } else if (SUBSET.matcher(fault.detail()).find()) {
+        } else if (SUBSET_SELECTOR.matcher(fault.detail()).find()) {
             firstAffected.filter(known::contains).ifPresent(hosts::add);
         } else {
             SEPARATOR
@@ -115,7 +116,7 @@ final class InjectedFault {
         return cut.sides().stream()
                 .map(side -> side.stream().map(NodeId::name).filter(known::contains).toList())
                 .filter(side -> !side.isEmpty())
-                .map(Excerpts::list)
+                .map(Excerpts::abbreviatedList)
                 .collect(Collectors.joining(" | "));
     }
 
@@ -149,7 +150,7 @@ final class InjectedFault {
 
     /// Whether it crashed, stopped, paused or wiped a host in this entry of the trace.
     boolean caused(Trace.Entry effect) {
-        return effects.contains(effect.index());
+        return effectEntries.contains(effect.index());
     }
 
     boolean tookEffect() {
@@ -157,20 +158,20 @@ final class InjectedFault {
     }
 
     /// The time between it and a period, in nanoseconds; 0 if they overlap.
-    long distance(SimTime begin, SimTime end) {
+    long distanceNanos(SimTime begin, SimTime end) {
         long after = to.map(it -> begin.nanos() - it.nanos()).orElse(0L);
         return Math.max(0, Math.max(after, from.nanos() - end.nanos()));
     }
 
-    boolean changedHosts() {
-        return !effects.isEmpty();
+    boolean hasChangedHosts() {
+        return !effectEntries.isEmpty();
     }
 
     /// For example `crash of server`.
     String summary() {
-        return Excerpts.line(
+        return Excerpts.truncateLine(
                 FaultDirection.kind(fault)
-                        + (hosts.isEmpty() ? "" : " of " + Excerpts.list(hosts))
+                        + (hosts.isEmpty() ? "" : " of " + Excerpts.abbreviatedList(hosts))
                         + sides.map(it -> " (" + it + ")").orElse(""));
     }
 

@@ -21,7 +21,7 @@ public final class Kills {
         if (!(entry.what() instanceof NodeCrashed(var node))) {
             return Optional.empty();
         }
-        return InjectionId.behind(entry, trace)
+        return InjectionId.rootCauseOf(entry, trace)
                 .filter(strike ->
                         trace.all(FaultInjected.class)
                                 .anyMatch(it -> InjectionId.of(it).equals(strike) && isKill(it)))

@@ -15,37 +15,37 @@ import java.util.function.Supplier;
 /// are merged until the row fits its size budget.
 final class Lane {
 
-    private static final int FINEST = 2048;
+    private static final int MAX_COLUMNS = 2048;
     private static final int BYTES_PER_MARK = 110;
 
     /// A bar, or a dot if its height is 0.
     ///
-    /// @param ink the CSS class that fills it
+    /// @param cssClass the CSS class that fills it
     /// @param label the text on it, if any
-    /// @param title its tooltip
+    /// @param tooltip its tooltip
     record Mark(
             SimTime from,
             SimTime to,
             int y,
             int height,
-            String ink,
+            String cssClass,
             String label,
-            Supplier<String> title) {}
+            Supplier<String> tooltip) {}
 
     /// Marks that are drawn as one.
     private record Cluster(Mark first, SimTime to, int count) {
 
-        Cluster and(Cluster next) {
+        Cluster mergedWith(Cluster next) {
             return new Cluster(first, next.to.isAfter(to) ? next.to : to, count + next.count);
         }
     }
 
-    private record Cell(long column, int y, String ink) {}
+    private record Cell(long column, int y, String cssClass) {}
 
     private final String name;
     private final int height;
     private final List<Mark> marks = new ArrayList<>();
-    private final Html scale = Html.part();
+    private final Html gridLines = Html.fragment();
     private boolean isMerged;
 
     Lane(String name, int height) {
@@ -58,8 +58,8 @@ final class Lane {
     }
 
     /// Adds a labelled horizontal line.
-    void gridLine(int y, String label) {
-        scale.write(
+    void addGridLine(int y, String label) {
+        gridLines.write(
                 "<line class=\"s-grid\" x2=\"100%\" y1=\"%s\" y2=\"%s\"/>"
                         + "<text class=\"f-muted\" x=\"3\" y=\"%s\">%s</text>",
                 y, y, y - 2, label);
@@ -87,16 +87,16 @@ final class Lane {
             var x = percent(fraction(time, end));
             html.write("<line class=\"s-bad\" x1=\"%s\" x2=\"%s\" y2=\"%s\"/>", x, x, height);
         }
-        html.raw("</svg>" + scale + "</svg></div>\n");
+        html.raw("</svg>" + gridLines + "</svg></div>\n");
     }
 
     private String marks(SimTime end, int budget) {
         var clusters = marks.stream().map(mark -> new Cluster(mark, mark.to(), 1)).toList();
-        for (int columns = FINEST; true; columns /= 2) {
+        for (int columns = MAX_COLUMNS; true; columns /= 2) {
             if ((long) clusters.size() * BYTES_PER_MARK <= budget || columns == 0) {
-                var html = Html.part();
+                var html = Html.fragment();
                 clusters.forEach(cluster -> write(cluster, end, html));
-                if (Excerpts.bytes(html.toString()) <= budget || columns == 0) {
+                if (Excerpts.utf8Length(html.toString()) <= budget || columns == 0) {
                     isMerged = clusters.size() < marks.size();
                     return html.toString();
                 }
@@ -110,7 +110,7 @@ final class Lane {
         for (var cluster : clusters) {
             var mark = cluster.first();
             long column = (long) (fraction(mark.from(), end) * columns);
-            cells.merge(new Cell(column, mark.y(), mark.ink()), cluster, Cluster::and);
+            cells.merge(new Cell(column, mark.y(), mark.cssClass()), cluster, Cluster::mergedWith);
         }
         return List.copyOf(cells.values());
     }
@@ -120,14 +120,14 @@ final class Lane {
         double from = fraction(mark.from(), end);
         var x = percent(from);
         var title =
-                mark.title().get()
+                mark.tooltip().get()
                         + (cluster.count() == 1
                                 ? ""
                                 : " (and " + Quantity.count(cluster.count() - 1) + " more)");
         if (mark.height() == 0) {
             html.write(
                     "<circle class=\"%s\" cx=\"%s\" cy=\"%s\" r=\"2.5\"><title>%s</title></circle>",
-                    mark.ink(), x, mark.y(), title);
+                    mark.cssClass(), x, mark.y(), title);
             return;
         }
         // A rectangle without width is not drawn; any other is visible by its outline.
@@ -135,7 +135,7 @@ final class Lane {
         html.write(
                 "<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\">"
                         + "<title>%s</title></rect>",
-                mark.ink(), x, mark.y(), width, mark.height(), title);
+                mark.cssClass(), x, mark.y(), width, mark.height(), title);
         if (!mark.label().isEmpty()) {
             html.write(
                     "<svg x=\"%s\" width=\"%s\"><text x=\"4\" y=\"%s\">%s</text></svg>",

@@ -13,12 +13,12 @@ record LinkCut(String host, List<String> peers, SimTime from, SimTime to) {
 
     static List<LinkCut> in(ProgramRun run) {
         var cuts = new ArrayList<LinkCut>();
-        var partings = run.cuts();
+        var partings = run.networkPartitions();
         for (int i = 0; i < partings.size(); i++) {
             var parting = partings.get(i);
             var to = i + 1 < partings.size() ? partings.get(i + 1).since() : run.end();
             for (int side = 0; side < parting.sides().size(); side++) {
-                var peers = unreachable(parting, side, run);
+                var peers = unreachableHosts(parting, side, run);
                 if (!peers.isEmpty()) {
                     hosts(parting, side, run)
                             .forEach(host ->
@@ -29,7 +29,7 @@ record LinkCut(String host, List<String> peers, SimTime from, SimTime to) {
         return cuts;
     }
 
-    private static List<String> unreachable(
+    private static List<String> unreachableHosts(
             NetworkPartitionState parting, int side, ProgramRun run) {
         return parting.closed().stream()
                 .filter(way -> way.from() == side)

@@ -13,7 +13,7 @@ public final class LogClassifier {
     static final String TRACEBACK = "Traceback (most recent call last):";
 
     /// An exception that is printed within this many nanoseconds of a message belongs to it.
-    static final long SAME_RECORD = 1_000_000;
+    static final long SAME_RECORD_NANOS = 1_000_000;
 
     /// The role of a line in a log record.
     public enum Part {
@@ -31,16 +31,17 @@ public final class LogClassifier {
 
     private static final Previous NONE = new Previous(SimTime.ZERO, LogLevel.INFO, false);
 
-    private final Map<String, Previous> previous = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Previous> previousByHost =
+            new HashMap<>(); // looked up, never iterated
 
     /// @param line without colour codes
     public Classification classify(SimTime time, String host, String line) {
-        var before = previous.getOrDefault(host, NONE);
+        var before = previousByHost.getOrDefault(host, NONE);
         var part = part(line, before);
         var level = part == Part.MESSAGE ? level(time, line, before) : before.level();
         boolean isInTraceback =
                 line.startsWith(TRACEBACK) || before.isInTraceback() && part == Part.FRAME;
-        previous.put(host, new Previous(time, level, isInTraceback));
+        previousByHost.put(host, new Previous(time, level, isInTraceback));
         return new Classification(level, part);
     }
 
@@ -57,7 +58,7 @@ public final class LogClassifier {
     }
 
     private static LogLevel level(SimTime time, String line, Previous before) {
-        var named = LogLevel.namedIn(line);
+        var named = LogLevel.findIn(line);
         if (named.isPresent()) {
             return named.get();
         }
@@ -68,7 +69,7 @@ public final class LogClassifier {
         }
         boolean followsError =
                 before.level() == LogLevel.ERROR
-                        && time.nanos() - before.time().nanos() <= SAME_RECORD;
+                        && time.nanos() - before.time().nanos() <= SAME_RECORD_NANOS;
         return followsError ? LogLevel.ERROR : LogLevel.WARN;
     }
 }

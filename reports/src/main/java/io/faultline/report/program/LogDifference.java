@@ -16,7 +16,7 @@ import java.util.List;
 /// @param lines the first line of each template
 public record LogDifference(String fault, Lines lines) {
 
-    private static final int SHOWN = 50;
+    private static final int MAX_SHOWN_LINES = 50;
 
     /// Compares a run with the same run without a fault that began in it.
     ///
@@ -24,11 +24,11 @@ public record LogDifference(String fault, Lines lines) {
     public static LogDifference of(int fault, ProgramRun with, ProgramRun without) {
         var first =
                 with.faults().stream().filter(it -> it.number() == fault).findFirst().orElseThrow();
-        var only = digest(with, first.entry()).without(digest(without, -1));
+        var only = digest(with, first.entry()).entriesNotIn(digest(without, -1));
         var shown =
                 only.stream()
                         .sorted(Comparator.comparing(it -> !it.level().isProblem()))
-                        .limit(SHOWN)
+                        .limit(MAX_SHOWN_LINES)
                         .map(LogDigest.Entry::summary)
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
@@ -40,7 +40,7 @@ public record LogDifference(String fault, Lines lines) {
         MergedLog.read(
                 run,
                 line -> {
-                    if (line.entry() > after && counts(line)) {
+                    if (line.entry() > after && isRelevant(line)) {
                         digest.add(line);
                     }
                 });
@@ -48,7 +48,7 @@ public record LogDifference(String fault, Lines lines) {
     }
 
     /// Stack frames add nothing to their exception, and most events only restate the fault.
-    private static boolean counts(LogLine line) {
+    private static boolean isRelevant(LogLine line) {
         return line.source() == Source.OUTPUT
                 || line.isProblem()
                 || line.text().startsWith("Caused by: ");
@@ -70,7 +70,7 @@ public record LogDifference(String fault, Lines lines) {
     /// Writes a card. It needs the style sheet `program.css`.
     public void write(Html html) {
         html.raw("<div class=\"card evidence\">");
-        EvidenceHtml.section(title(), lines, html);
+        EvidenceHtml.writeSection(title(), lines, html);
         html.raw("</div>\n");
     }
 }

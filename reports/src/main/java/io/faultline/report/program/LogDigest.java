@@ -16,7 +16,7 @@ import java.util.Map;
 public final class LogDigest {
 
     /// The maximum number of templates. It bounds memory if log parameters contain no digits.
-    private static final int DISTINCT = 10_000;
+    private static final int MAX_TEMPLATES = 10_000;
 
     /// The lines with one template.
     public record Entry(Line first, LogLevel level, int count) {
@@ -29,7 +29,7 @@ public final class LogDigest {
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final LogClassifier classifier = new LogClassifier();
-    private int added;
+    private int lineCount;
 
     /// Adds the next line of a stored log.
     ///
@@ -37,7 +37,7 @@ public final class LogDigest {
     public void add(SimTime time, String host, String text) {
         var kind = classifier.classify(time, host, text);
         if (kind.part() != Part.FRAME) {
-            add(new LogLine(added++, time, host, kind.level(), Source.OUTPUT, text));
+            add(new LogLine(lineCount++, time, host, kind.level(), Source.OUTPUT, text));
         }
     }
 
@@ -46,13 +46,13 @@ public final class LogDigest {
         var known = entries.get(template);
         if (known != null) {
             entries.put(template, new Entry(known.first, known.level, known.count + 1));
-        } else if (entries.size() < DISTINCT) {
+        } else if (entries.size() < MAX_TEMPLATES) {
             entries.put(template, new Entry(line.message(0), line.level(), 1));
         }
     }
 
     /// The entries whose template another log lacks.
-    public List<Entry> without(LogDigest other) {
+    public List<Entry> entriesNotIn(LogDigest other) {
         return entries.entrySet().stream()
                 .filter(it -> !other.entries.containsKey(it.getKey()))
                 .map(Map.Entry::getValue)

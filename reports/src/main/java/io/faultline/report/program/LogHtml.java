@@ -19,18 +19,18 @@ import java.util.stream.Stream;
 /// closest to the failure first.
 final class LogHtml {
 
-    private static final int LINES = 12_000;
+    private static final int MAX_LINES = 12_000;
 
     /// A line that is short enough to retain.
     private record Row(LogLine line, boolean isShortened) {
         static Row of(LogLine line, List<String> values) {
             int mention =
                     values.stream()
-                            .mapToInt(value -> Mentions.find(line.text(), value, 0))
+                            .mapToInt(value -> Mentions.indexOfWord(line.text(), value, 0))
                             .filter(at -> at >= 0)
                             .findFirst()
                             .orElse(0);
-            var text = Excerpts.around(line.text(), mention);
+            var text = Excerpts.excerptAround(line.text(), mention);
             return new Row(
                     new LogLine(
                             line.entry(),
@@ -39,17 +39,17 @@ final class LogHtml {
                             line.level(),
                             line.source(),
                             text),
-                    line.text().length() > Excerpts.LINE);
+                    line.text().length() > Excerpts.MAX_LINE_LENGTH);
         }
     }
 
     private final ProgramRun run;
-    private final Set<Integer> cited;
+    private final Set<Integer> citedEntries;
     private final List<String> values;
     private final SimTime focus;
     private final SortedMap<Integer, String> rows = new TreeMap<>();
-    private int total;
-    private int shortened;
+    private int totalLines;
+    private int shortenedCount;
     private int bytes;
 
     /// @param budget the bytes for its lines
@@ -62,16 +62,16 @@ final class LogHtml {
                         .findFirst()
                         .or(() -> run.faults().stream().map(InjectedFault::from).findFirst())
                         .orElse(SimTime.ZERO);
-        cited = cited(evidence);
-        var quoted = new NearestInTime<Row>(focus, LINES);
-        var events = new NearestInTime<Row>(focus, LINES);
-        var problems = new NearestInTime<Row>(focus, LINES);
-        var others = new NearestInTime<Row>(focus, LINES);
+        citedEntries = citedEntries(evidence);
+        var quoted = new NearestInTime<Row>(focus, MAX_LINES);
+        var events = new NearestInTime<Row>(focus, MAX_LINES);
+        var problems = new NearestInTime<Row>(focus, MAX_LINES);
+        var others = new NearestInTime<Row>(focus, MAX_LINES);
         MergedLog.read(
                 run,
                 line -> {
-                    total++;
-                    if (cited.contains(line.entry())) {
+                    totalLines++;
+                    if (citedEntries.contains(line.entry())) {
                         quoted.addLazily(line.time(), () -> Row.of(line, values));
                     } else if (line.level().isProblem()) {
                         problems.addLazily(line.time(), () -> Row.of(line, values));
@@ -82,13 +82,13 @@ final class LogHtml {
                     }
                 });
         // No class of lines may crowd out the later ones, but each may use what they leave.
-        take(quoted, budget, LINES);
-        take(events, budget / 4, LINES / 4);
-        take(problems, budget / 2, LINES / 2);
-        Stream.of(others, problems, events).forEach(lines -> take(lines, budget, LINES));
+        addRows(quoted, budget, MAX_LINES);
+        addRows(events, budget / 4, MAX_LINES / 4);
+        addRows(problems, budget / 2, MAX_LINES / 2);
+        Stream.of(others, problems, events).forEach(lines -> addRows(lines, budget, MAX_LINES));
     }
 
-    private static Set<Integer> cited(List<Evidence> evidence) {
+    private static Set<Integer> citedEntries(List<Evidence> evidence) {
         return evidence.stream()
                 .flatMap(it ->
                         Stream.concat(
@@ -99,43 +99,44 @@ final class LogHtml {
                 .collect(Collectors.toSet());
     }
 
-    private void take(NearestInTime<Row> lines, int maxBytes, int maxRows) {
+    private void addRows(NearestInTime<Row> lines, int maxBytes, int maxRows) {
         for (var kept : lines.nearestFirst()) {
             var line = kept.line();
             if (rows.containsKey(line.entry())) {
                 continue;
             }
             var row = row(line);
-            int size = Excerpts.bytes(row);
+            int size = Excerpts.utf8Length(row);
             if (rows.size() >= maxRows || bytes + size > maxBytes) {
                 return;
             }
             rows.put(line.entry(), row);
             bytes += size;
-            shortened += kept.isShortened() ? 1 : 0;
+            shortenedCount += kept.isShortened() ? 1 : 0;
         }
     }
 
     private String row(LogLine line) {
-        var html = Html.part();
+        var html = Html.fragment();
         html.write(
                 "<div id=\"l%s\" class=\"%s%s\"><time>%s</time><b>%s</b><span>",
                 line.entry(),
                 Kind.name(line.level()),
                 line.source() == Source.EVENT ? " event" : "",
-                Timestamps.at(line.time()),
+                Timestamps.formatInstant(line.time()),
                 line.host());
         var marked =
                 values.stream()
                         .filter(value ->
-                                Mentions.isDistinctive(value) || cited.contains(line.entry()))
+                                Mentions.isDistinctive(value)
+                                        || citedEntries.contains(line.entry()))
                         .toList();
         EvidenceHtml.highlight(line.text(), marked, html);
         html.raw("</span></div>\n");
         return html.toString();
     }
 
-    boolean has(int entry) {
+    boolean containsEntry(int entry) {
         return rows.containsKey(entry);
     }
 
@@ -154,18 +155,18 @@ final class LogHtml {
                 """);
         rows.values().forEach(html::raw);
         html.raw("</div>\n<p class=\"note\" id=\"omitted\">");
-        if (rows.size() < total) {
+        if (rows.size() < totalLines) {
             html.write(
                     "Omitted: %s of %s. The report keeps the witness, then the events, warnings"
                             + " and other lines closest to %s. ",
-                    Quantity.count(total - rows.size()),
-                    Quantity.count(total, "line"),
-                    Timestamps.at(focus));
+                    Quantity.count(totalLines - rows.size()),
+                    Quantity.count(totalLines, "line"),
+                    Timestamps.formatInstant(focus));
         }
-        if (shortened > 0) {
+        if (shortenedCount > 0) {
             html.write(
                     "Shortened: %s of more than %s characters. ",
-                    Quantity.count(shortened, "line"), Excerpts.LINE);
+                    Quantity.count(shortenedCount, "line"), Excerpts.MAX_LINE_LENGTH);
         }
         html.raw("Lines in italics are events, not program output.");
         html.raw(" The full output is in <a href=\"hosts/merged.log\">hosts/merged.log</a>");

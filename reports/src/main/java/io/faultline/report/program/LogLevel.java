@@ -16,14 +16,14 @@ public enum LogLevel {
     ERROR("ERROR", "SEVERE", "FATAL", "CRITICAL", "PANIC");
 
     /// The level is expected within this many characters.
-    private static final int HEAD = 160;
+    private static final int PREFIX_LENGTH = 160;
 
     private static final Map<String, LogLevel> BY_NAME =
             Stream.of(values())
                     .flatMap(level -> level.names.stream().map(name -> Map.entry(name, level)))
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
-    private static final Pattern FIELD = Pattern.compile("level\"?[=:] ?\"?([a-z]+)");
+    private static final Pattern LEVEL_FIELD = Pattern.compile("level\"?[=:] ?\"?([a-z]+)");
     private static final Pattern ABBREVIATION =
             Pattern.compile("\\d[^|#*]{0,30}?\\d:\\d\\d:\\d\\d\\.\\d+ ([DWEC] \\||[#.]) ");
     private static final Pattern EXCEPTION =
@@ -36,22 +36,22 @@ public enum LogLevel {
     }
 
     /// The first level that a line names.
-    static Optional<LogLevel> namedIn(String line) {
-        var head = head(line);
-        return named(head).or(() -> field(head)).or(() -> abbreviated(head));
+    static Optional<LogLevel> findIn(String line) {
+        var head = linePrefix(line);
+        return fromName(head).or(() -> fromLevelField(head)).or(() -> fromAbbreviation(head));
     }
 
     /// Whether a line names the level of an error.
     public static boolean isError(String line) {
-        return namedIn(line).equals(Optional.of(ERROR));
+        return findIn(line).equals(Optional.of(ERROR));
     }
 
-    private static String head(String line) {
-        return Excerpts.line(line.substring(0, Math.min(line.length(), HEAD)));
+    private static String linePrefix(String line) {
+        return Excerpts.truncateLine(line.substring(0, Math.min(line.length(), PREFIX_LENGTH)));
     }
 
     /// The single characters of etcd 3.4 and of Redis, which follow the timestamp.
-    private static Optional<LogLevel> abbreviated(String head) {
+    private static Optional<LogLevel> fromAbbreviation(String head) {
         var abbreviation = ABBREVIATION.matcher(head);
         if (!abbreviation.lookingAt()) {
             return Optional.empty();
@@ -64,7 +64,7 @@ public enum LogLevel {
                 });
     }
 
-    private static Optional<LogLevel> named(String head) {
+    private static Optional<LogLevel> fromName(String head) {
         int start = 0;
         for (int i = 0; i <= head.length(); i++) {
             if (i == head.length() || !isWordPart(head.charAt(i))) {
@@ -84,16 +84,16 @@ public enum LogLevel {
     }
 
     /// As in `level=warn` or `"level":"warn"`.
-    private static Optional<LogLevel> field(String head) {
+    private static Optional<LogLevel> fromLevelField(String head) {
         if (!head.contains("level")) {
             return Optional.empty();
         }
-        var field = FIELD.matcher(head);
-        return field.find() ? named(field.group(1).toUpperCase(Locale.ROOT)) : Optional.empty();
+        var field = LEVEL_FIELD.matcher(head);
+        return field.find() ? fromName(field.group(1).toUpperCase(Locale.ROOT)) : Optional.empty();
     }
 
     static boolean namesException(String line) {
-        var head = head(line);
+        var head = linePrefix(line);
         return (head.contains("Exception") || head.contains("Error"))
                 && EXCEPTION.matcher(head).find();
     }

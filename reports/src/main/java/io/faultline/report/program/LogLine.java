@@ -38,13 +38,13 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
 
     /// Its printable form, shortened around a position if it is long.
     Evidence.Line excerpt(int position) {
-        return new Evidence.Line(entry, time, host, Excerpts.around(text, position));
+        return new Evidence.Line(entry, time, host, Excerpts.excerptAround(text, position));
     }
 
     /// The excerpt without the logger's prefix.
     Evidence.Line message(int position) {
         var excerpt = excerpt(position);
-        return excerpt.withText(LogMessage.of(excerpt.text()));
+        return excerpt.withText(LogMessage.stripPrefix(excerpt.text()));
     }
 
     /// The host on which something was observed; empty for a fault.

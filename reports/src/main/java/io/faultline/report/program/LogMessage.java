@@ -18,7 +18,7 @@ final class LogMessage {
 
     private LogMessage() {}
 
-    static String of(String line) {
+    static String stripPrefix(String line) {
         var prefix = PREFIX.matcher(line);
         var message = prefix.lookingAt() ? line.substring(prefix.end()) : line;
         var logger = PACKAGE.matcher(message);

@@ -40,7 +40,7 @@ public record LogProfile(SortedSet<Integer> templates, List<SuspectLine> suspect
         var records =
                 new LogRecords(record -> {
                     if (templates.size() < MAX_TEMPLATES || record.message().isProblem()) {
-                        templates.add(record.template());
+                        templates.add(record.templateHash());
                     }
                 });
         MergedLog.read(run, records);

@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 /// message with two different causes counts as two kinds of record.
 final class LogRecords implements Consumer<LogLine> {
 
-    private static final String CAUSE = "Caused by: ";
+    private static final String CAUSE_PREFIX = "Caused by: ";
 
     /// @param rootCause the innermost exception, unless that is the message itself
     record LogRecord(LogLine message, Optional<String> rootCause) {
 
         /// A hash of the templates, which is the same in every JVM.
-        int template() {
-            return (LogTemplate.of(LogMessage.of(Excerpts.line(message.text())))
+        int templateHash() {
+            return (LogTemplate.of(LogMessage.stripPrefix(Excerpts.truncateLine(message.text())))
                             + rootCause.map(LogTemplate::of).orElse(""))
                     .hashCode();
         }
@@ -32,13 +32,13 @@ final class LogRecords implements Consumer<LogLine> {
         Evidence.Line line() {
             var line = message.message(0);
             return rootCause
-                    .map(it -> line.withText(line.text() + "\n    " + Excerpts.line(it)))
+                    .map(it -> line.withText(line.text() + "\n    " + Excerpts.truncateLine(it)))
                     .orElse(line);
         }
     }
 
     private final Consumer<LogRecord> reader;
-    private final Map<String, LogRecord> open = new LinkedHashMap<>();
+    private final Map<String, LogRecord> openRecordsByHost = new LinkedHashMap<>();
 
     LogRecords(Consumer<LogRecord> reader) {
         this.reader = reader;
@@ -50,12 +50,15 @@ final class LogRecords implements Consumer<LogLine> {
             reader.accept(new LogRecord(line, Optional.empty()));
             return;
         }
-        var record = open.get(line.host());
-        if (record == null || !record.awaitsException() && !continues(record.message(), line)) {
-            Optional.ofNullable(open.put(line.host(), new LogRecord(line, Optional.empty())))
+        var record = openRecordsByHost.get(line.host());
+        if (record == null
+                || !record.awaitsException() && !isContinuation(record.message(), line)) {
+            Optional.ofNullable(
+                            openRecordsByHost.put(
+                                    line.host(), new LogRecord(line, Optional.empty())))
                     .ifPresent(reader);
-        } else if (line.text().startsWith(CAUSE)) {
-            setCause(record, line.text().substring(CAUSE.length()));
+        } else if (line.text().startsWith(CAUSE_PREFIX)) {
+            setCause(record, line.text().substring(CAUSE_PREFIX.length()));
         } else if (line.source() == Source.OUTPUT
                 && (line.isProblem() || record.awaitsException())) {
             setCause(record, line.text());
@@ -63,20 +66,21 @@ final class LogRecords implements Consumer<LogLine> {
     }
 
     private void setCause(LogRecord record, String exception) {
-        open.put(record.message().host(), new LogRecord(record.message(), Optional.of(exception)));
+        openRecordsByHost.put(
+                record.message().host(), new LogRecord(record.message(), Optional.of(exception)));
     }
 
     /// A logger that names the level of each message prints the rest of a record without one.
-    private static boolean continues(LogLine message, LogLine line) {
+    private static boolean isContinuation(LogLine message, LogLine line) {
         return line.source() == Source.CONTINUATION
-                || line.time().nanos() - message.time().nanos() <= LogClassifier.SAME_RECORD
-                        && LogLevel.namedIn(line.text()).isEmpty()
-                        && LogLevel.namedIn(message.text()).isPresent();
+                || line.time().nanos() - message.time().nanos() <= LogClassifier.SAME_RECORD_NANOS
+                        && LogLevel.findIn(line.text()).isEmpty()
+                        && LogLevel.findIn(message.text()).isPresent();
     }
 
     /// Passes on the last record of each host.
     void flush() {
-        open.values().forEach(reader);
-        open.clear();
+        openRecordsByHost.values().forEach(reader);
+        openRecordsByHost.clear();
     }
 }

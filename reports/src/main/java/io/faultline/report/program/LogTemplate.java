@@ -9,20 +9,20 @@ import java.util.Set;
 /// thread. So are the names of months and weekdays in dates. Punctuation and padding are dropped.
 final class LogTemplate {
 
-    private static final int LENGTH = 240;
+    private static final int MAX_LENGTH = 240;
 
-    private static final Set<String> DATES =
+    private static final Set<String> DATE_WORDS =
             Set.of(
                     "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun AM PM"
                             .split(" "));
 
     /// A short number after one of these words names an outcome, as in `status 503`.
-    private static final Set<String> OUTCOMES = Set.of("code", "status");
+    private static final Set<String> OUTCOME_WORDS = Set.of("code", "status");
 
     private static final int OUTCOME_DIGITS = 3;
 
     /// A hexadecimal number of this length often has no decimal digit.
-    private static final int SHORT_HEX = 2;
+    private static final int SHORT_HEX_LENGTH = 2;
 
     private LogTemplate() {}
 
@@ -30,14 +30,14 @@ final class LogTemplate {
         var template = new StringBuilder();
         var previous = "";
         int start = 0;
-        for (int i = 0; i <= line.length() && template.length() < LENGTH; i++) {
+        for (int i = 0; i <= line.length() && template.length() < MAX_LENGTH; i++) {
             if (i < line.length() && isWordPart(line.charAt(i))) {
                 continue;
             }
             if (i > start) {
                 var word = line.substring(start, i);
                 if (isConstant(word, previous)) {
-                    template.append(word, 0, Math.min(word.length(), LENGTH)).append(' ');
+                    template.append(word, 0, Math.min(word.length(), MAX_LENGTH)).append(' ');
                 }
                 previous = word;
             }
@@ -54,11 +54,11 @@ final class LogTemplate {
         for (int i = 0; i < word.length(); i++) {
             if (Character.isDigit(word.charAt(i))) {
                 return word.length() <= OUTCOME_DIGITS
-                        && OUTCOMES.contains(previous.toLowerCase(Locale.ROOT));
+                        && OUTCOME_WORDS.contains(previous.toLowerCase(Locale.ROOT));
             }
         }
-        return !DATES.contains(word)
-                && !(word.length() <= SHORT_HEX
+        return !DATE_WORDS.contains(word)
+                && !(word.length() <= SHORT_HEX_LENGTH
                         && word.chars().allMatch(c -> c >= 'a' && c <= 'f'));
     }
 }

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 /// only temporal order; [DiscardedWrites] shows the data that a crash removed from a disk.
 final class LostWrites {
 
-    private static final int SHOWN = 12;
+    private static final int MAX_SHOWN = 12;
 
     private LostWrites() {}
 
     /// The writes that an anomaly's read lacks, in order of acknowledgement.
     static List<ClientCall> in(Anomaly anomaly, ProgramRun run) {
-        var missing = Set.copyOf(Durability.lost(run.history(), anomaly.entry()));
+        var missing = Set.copyOf(Durability.lostWriteEntries(run.history(), anomaly.entry()));
         return run.calls().stream()
                 .filter(call -> missing.contains(call.begin()))
                 .sorted(Comparator.comparing(run::end))
@@ -37,14 +37,18 @@ final class LostWrites {
     }
 
     /// @param suspect the hosts whose crashes may have lost the writes
-    static Lines faults(
+    static Lines correlatedFaults(
             List<ClientCall> writes, Anomaly anomaly, Predicate<String> suspect, ProgramRun run) {
         var lines =
-                Stream.concat(during(writes, run), after(writes, anomaly, suspect, run)).toList();
-        return new Lines(lines.stream().limit(SHOWN).toList(), Math.max(0, lines.size() - SHOWN));
+                Stream.concat(
+                                faultsDuring(writes, run),
+                                crashesAfter(writes, anomaly, suspect, run))
+                        .toList();
+        return new Lines(
+                lines.stream().limit(MAX_SHOWN).toList(), Math.max(0, lines.size() - MAX_SHOWN));
     }
 
-    private static Stream<Line> during(List<ClientCall> writes, ProgramRun run) {
+    private static Stream<Line> faultsDuring(List<ClientCall> writes, ProgramRun run) {
         if (writes.isEmpty()) {
             return Stream.empty();
         }
@@ -56,12 +60,13 @@ final class LostWrites {
                         : "all " + Quantity.count(writes.size()) + " missing writes were";
         return run.faults().stream()
                 .filter(InjectedFault::tookEffect)
-                .filter(it -> it.distance(first, first) == 0 && it.distance(last, last) == 0)
+                .filter(it ->
+                        it.distanceNanos(first, first) == 0 && it.distanceNanos(last, last) == 0)
                 .map(it ->
                         new Line(it.entry(), it.from(), "", which + " acknowledged during " + it));
     }
 
-    private static Stream<Line> after(
+    private static Stream<Line> crashesAfter(
             List<ClientCall> writes, Anomaly anomaly, Predicate<String> suspect, ProgramRun run) {
         var crashes = new TreeMap<Integer, Trace.Entry>();
         for (var entry : run.trace().only(NodeCrashed.class, NodeWiped.class)) {
@@ -87,23 +92,24 @@ final class LostWrites {
                 crash.what() instanceof NodeWiped
                         ? "wiped"
                         : HostState.after(crash, run).description();
-        var gap = Timestamps.between(run.end(last), crash.time());
+        var gap = Timestamps.formatInterval(run.end(last), crash.time());
         var text =
                 writes.size() == 1
-                        ? "%s %s after the acknowledgement of %s".formatted(what, gap, item(last))
+                        ? "%s %s after the acknowledgement of %s"
+                                .formatted(what, gap, writtenValue(last))
                         : "%s %s after the last of %s: %s to %s, acknowledged from %s to %s"
                                 .formatted(
                                         what,
                                         gap,
                                         Quantity.count(writes.size(), "missing write"),
-                                        item(first),
-                                        item(last),
-                                        Timestamps.at(run.end(first)),
-                                        Timestamps.at(run.end(last)));
+                                        writtenValue(first),
+                                        writtenValue(last),
+                                        Timestamps.formatInstant(run.end(first)),
+                                        Timestamps.formatInstant(run.end(last)));
         return new Line(crash.index(), crash.time(), LogLine.host(crash), text);
     }
 
-    private static String item(ClientCall write) {
-        return Excerpts.line(write.written().orElseGet(write::toString));
+    private static String writtenValue(ClientCall write) {
+        return Excerpts.truncateLine(write.writtenValue().orElseGet(write::toString));
     }
 }

@@ -13,38 +13,40 @@ import java.util.Set;
 /// tend to repeat a failure once it is detected, so later similar lines of a host are only counted.
 final class MentioningLines {
 
-    private static final int SHOWN = 50;
+    private static final int MAX_SHOWN_LINES = 50;
 
     private final Mentions mentions;
-    private final SimTime detection;
-    private final NearestInTime<Line> kept;
+    private final SimTime detectionTime;
+    private final NearestInTime<Line> nearestLines;
     private final Set<List<String>> seen = new HashSet<>(); // looked up, never iterated
-    private int repeated;
+    private int repeatCount;
 
-    MentioningLines(Mentions mentions, SimTime focus, SimTime detection) {
+    MentioningLines(Mentions mentions, SimTime focus, SimTime detectionTime) {
         this.mentions = mentions;
-        this.detection = detection;
-        kept = new NearestInTime<>(focus, SHOWN);
+        this.detectionTime = detectionTime;
+        nearestLines = new NearestInTime<>(focus, MAX_SHOWN_LINES);
     }
 
     void read(LogLine line) {
         if (line.source() != Source.EVENT) {
             mentions.valueIn(line.text())
-                    .ifPresent(value -> add(line.excerpt(Mentions.find(line.text(), value, 0))));
+                    .ifPresent(value ->
+                            add(line.excerpt(Mentions.indexOfWord(line.text(), value, 0))));
         }
     }
 
     private void add(Line line) {
-        if (line.time().isBefore(detection)
-                || seen.size() < SHOWN
+        if (line.time().isBefore(detectionTime)
+                || seen.size() < MAX_SHOWN_LINES
                         && seen.add(List.of(line.host(), LogTemplate.of(line.text())))) {
-            kept.add(line.time(), line);
+            nearestLines.add(line.time(), line);
         } else {
-            repeated++;
+            repeatCount++;
         }
     }
 
     Lines lines() {
-        return new Lines(kept.inOrder(), kept.omitted() + repeated);
+        return new Lines(
+                nearestLines.inInsertionOrder(), nearestLines.omittedCount() + repeatCount);
     }
 }

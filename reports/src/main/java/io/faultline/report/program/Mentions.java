@@ -12,13 +12,15 @@ record Mentions(List<String> values, String object) {
     static final Mentions NONE = new Mentions(List.of(), "");
 
     /// Shorter values, such as `3`, occur by coincidence.
-    private static final int DISTINCTIVE = 5;
+    private static final int MIN_DISTINCTIVE_LENGTH = 5;
 
     /// The first of the values that a line contains. A short value counts only if the line also
     /// names the object.
     Optional<String> valueIn(String line) {
         for (var value : values) {
-            if (isDistinctive(value) ? find(line, value, 0) >= 0 : followsObject(line, value)) {
+            if (isDistinctive(value)
+                    ? indexOfWord(line, value, 0) >= 0
+                    : followsObject(line, value)) {
                 return Optional.of(value);
             }
         }
@@ -26,21 +28,23 @@ record Mentions(List<String> values, String object) {
     }
 
     static boolean isDistinctive(String value) {
-        return value.length() >= DISTINCTIVE;
+        return value.length() >= MIN_DISTINCTIVE_LENGTH;
     }
 
     private boolean followsObject(String line, String value) {
-        int at = find(line, object, 0);
-        return at >= 0 && find(line, value, at + object.length()) >= 0;
+        int at = indexOfWord(line, object, 0);
+        return at >= 0 && indexOfWord(line, value, at + object.length()) >= 0;
     }
 
     /// The first occurrence of a whole word, or -1.
-    static int find(String line, String word, int from) {
+    static int indexOfWord(String line, String word, int from) {
         if (word.isEmpty()) {
             return -1;
         }
         int at = line.indexOf(word, from);
-        while (at >= 0 && (continues(line, at - 1, -1) || continues(line, at + word.length(), 1))) {
+        while (at >= 0
+                && (wordContinuesAt(line, at - 1, -1)
+                        || wordContinuesAt(line, at + word.length(), 1))) {
             at = line.indexOf(word, at + 1);
         }
         return at;
@@ -48,7 +52,7 @@ record Mentions(List<String> values, String object) {
 
     /// Whether a word continues at an index. A dash or dot joins digits, as in `order-1-2` or
     /// `3.5`.
-    private static boolean continues(String line, int index, int direction) {
+    private static boolean wordContinuesAt(String line, int index, int direction) {
         if (index < 0 || index >= line.length()) {
             return false;
         }

@@ -62,7 +62,7 @@ import java.util.function.Consumer;
 public final class MergedLog {
 
     /// The kinds of observation that produce a line.
-    public static final List<Class<? extends Record>> KINDS =
+    public static final List<Class<? extends Record>> LOGGED_KINDS =
             List.of(
                     Printed.class,
                     ProgramStarted.class,
@@ -81,16 +81,17 @@ public final class MergedLog {
                     FaultHealed.class);
 
     /// The start of a report's line for a failed connection.
-    static final String CONNECTION = "connection with ";
+    static final String CONNECTION_FAILURE_PREFIX = "connection with ";
 
     static final String RESTARTED = "restarted";
 
     private final Consumer<HostLine> reader;
-    private final Map<String, Integer> starts = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Integer> startCountByHost =
+            new HashMap<>(); // looked up, never iterated
 
     /// When the latest fault was injected, if it was a kill. Stored events do not record their
     /// causes, so a crash at the same instant is attributed to the kill.
-    private Optional<SimTime> killed = Optional.empty();
+    private Optional<SimTime> lastKillTime = Optional.empty();
 
     public MergedLog(Consumer<HostLine> reader) {
         this.reader = reader;
@@ -98,41 +99,46 @@ public final class MergedLog {
 
     /// Reads the log as text.
     public static void read(Trace trace, Consumer<HostLine> reader) {
-        trace.only(KINDS).forEach(new MergedLog(reader)::add);
+        trace.only(LOGGED_KINDS).forEach(new MergedLog(reader)::add);
     }
 
     /// Reads the log for a report, which also shows all other observations of programs, such as
     /// opened ports and stalled threads.
     static void read(ProgramRun run, Consumer<LogLine> reader) {
-        var kinds = new ArrayList<Class<?>>(KINDS);
+        var kinds = new ArrayList<Class<?>>(LOGGED_KINDS);
         kinds.add(ProgramObserved.class);
         var lines = new ReportLines(run);
         run.trace().only(kinds).forEach(entry -> reader.accept(lines.line(entry)));
     }
 
-    /// @param entry an observation of one of the [#KINDS]
+    /// @param entry an observation of one of the [#LOGGED_KINDS]
     public void add(Trace.Entry entry) {
         var time = entry.time();
         var what = entry.what();
-        var host = Printable.of(LogLine.host(entry));
+        var host = Printable.sanitize(LogLine.host(entry));
         if (what instanceof ProgramStarted(int start)) {
-            starts.put(host, start);
+            startCountByHost.put(host, start);
         }
         if (what instanceof FaultInjected fault) {
-            killed = Optional.of(time).filter(_ -> Kills.isKill(fault));
+            lastKillTime = Optional.of(time).filter(_ -> Kills.isKill(fault));
         }
         if (what instanceof Printed(var line, var isError)) {
-            int start = starts.computeIfAbsent(host, _ -> 1);
+            int start = startCountByHost.computeIfAbsent(host, _ -> 1);
             var origin = isError ? Origin.STDERR : Origin.STDOUT;
-            reader.accept(new HostLine(time, host, start, origin, Printable.of(line)));
+            reader.accept(new HostLine(time, host, start, origin, Printable.sanitize(line)));
         } else {
             var text =
-                    what instanceof NodeCrashed(var node) && killed.equals(Optional.of(time))
+                    what instanceof NodeCrashed(var node) && lastKillTime.equals(Optional.of(time))
                             ? Kills.sentence(node)
-                            : Printable.of(
+                            : Printable.sanitize(
                                     SentenceTemplate.of(what.getClass()).orElseThrow().write(what));
             reader.accept(
-                    new HostLine(time, host, starts.getOrDefault(host, 0), Origin.EVENT, text));
+                    new HostLine(
+                            time,
+                            host,
+                            startCountByHost.getOrDefault(host, 0),
+                            Origin.EVENT,
+                            text));
         }
     }
 
@@ -152,38 +158,38 @@ public final class MergedLog {
 
         LogLine line(Trace.Entry entry) {
             return switch (entry.what()) {
-                case Printed(var line, _) -> output(entry, line);
-                case AntithesisOutput(var line) -> output(entry, line);
+                case Printed(var line, _) -> outputLine(entry, line);
+                case AntithesisOutput(var line) -> outputLine(entry, line);
                 case FaultInjected it -> {
                     var fault = run.faults().get(faults.size());
                     faults.put(InjectionId.of(it), fault);
-                    yield event(entry, INFO, fault.name() + " begins: " + fault.summary());
+                    yield eventLine(entry, INFO, fault.name() + " begins: " + fault.summary());
                 }
                 case FaultHealed it -> {
                     var fault = faults.get(InjectionId.of(it));
-                    yield event(entry, INFO, fault.name() + " ends: " + fault.summary());
+                    yield eventLine(entry, INFO, fault.name() + " ends: " + fault.summary());
                 }
                 case ProgramExited(int code) when requestedExits.contains(entry.index()) ->
-                        event(entry, INFO, "exited with code " + code);
-                case ProgramObserved it -> program(entry, it);
-                case ConnectionFailed it -> event(entry, WARN, describe(it));
-                case ConnectionDisrupted it -> event(entry, INFO, describe(it));
-                case AddressChanged it -> event(entry, INFO, "new address " + it.address());
-                case AliasMoved it -> event(entry, INFO, it.alias() + " now leads here");
+                        eventLine(entry, INFO, "exited with code " + code);
+                case ProgramObserved it -> programEventLine(entry, it);
+                case ConnectionFailed it -> eventLine(entry, WARN, describe(it));
+                case ConnectionDisrupted it -> eventLine(entry, INFO, describe(it));
+                case AddressChanged it -> eventLine(entry, INFO, "new address " + it.address());
+                case AliasMoved it -> eventLine(entry, INFO, it.alias() + " now leads here");
                 case FileCallStalled(_, var call, var file) ->
-                        event(entry, INFO, "stalled before the " + call + " of " + file);
-                case NodeCrashed _ -> event(entry, INFO, crash(entry));
-                case NodeStopped _ -> event(entry, INFO, "stopped");
-                case NodePaused _ -> event(entry, INFO, "paused");
-                case NodeResumed _ -> event(entry, INFO, "resumed");
-                case NodeWiped _ -> event(entry, INFO, "disk wiped");
+                        eventLine(entry, INFO, "stalled before the " + call + " of " + file);
+                case NodeCrashed _ -> eventLine(entry, INFO, describeCrash(entry));
+                case NodeStopped _ -> eventLine(entry, INFO, "stopped");
+                case NodePaused _ -> eventLine(entry, INFO, "paused");
+                case NodeResumed _ -> eventLine(entry, INFO, "resumed");
+                case NodeWiped _ -> eventLine(entry, INFO, "disk wiped");
                 default -> throw new IllegalArgumentException(entry + " is not a log line");
             };
         }
 
-        private LogLine output(Trace.Entry entry, String raw) {
+        private LogLine outputLine(Trace.Entry entry, String raw) {
             // A colour code would otherwise be part of the next word, and hide a value.
-            var line = raw.indexOf('\u001b') < 0 ? raw : Printable.of(raw);
+            var line = raw.indexOf('\u001b') < 0 ? raw : Printable.sanitize(raw);
             var host = entry.actor();
             var classified = classifier.classify(entry.time(), host, line);
             return new LogLine(
@@ -195,7 +201,7 @@ public final class MergedLog {
                     Assertion.in(line).map(Object::toString).orElse(line));
         }
 
-        private String crash(Trace.Entry entry) {
+        private String describeCrash(Trace.Entry entry) {
             return HostState.after(entry, run).description()
                     + run.diskLosses().stream()
                             .filter(it ->
@@ -207,46 +213,50 @@ public final class MergedLog {
         }
     }
 
-    private static LogLine program(Trace.Entry entry, ProgramObserved what) {
+    private static LogLine programEventLine(Trace.Entry entry, ProgramObserved what) {
         return switch (what) {
             case ProgramStarted(int start) ->
-                    event(entry, INFO, start == 1 ? "started" : RESTARTED);
+                    eventLine(entry, INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
-                    event(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
+                    eventLine(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
             case ProcessCrashed(var executable, var cause) ->
-                    event(entry, ERROR, executable + " crashed with " + cause);
-            case PortOpened(int port) -> event(entry, INFO, "listening on port " + port);
-            case PortClosed(int port) -> event(entry, INFO, "closed port " + port);
+                    eventLine(entry, ERROR, executable + " crashed with " + cause);
+            case PortOpened(int port) -> eventLine(entry, INFO, "listening on port " + port);
+            case PortClosed(int port) -> eventLine(entry, INFO, "closed port " + port);
             case ThreadStuck(var thread, var why) ->
-                    event(entry, WARN, "stalled: thread '" + thread + "' " + why);
+                    eventLine(entry, WARN, "stalled: thread '" + thread + "' " + why);
             case ThreadFreed(var thread) ->
-                    event(entry, INFO, "thread '" + thread + "' is no longer stalled");
+                    eventLine(entry, INFO, "thread '" + thread + "' is no longer stalled");
             case UncaughtException(var name, var thrown, _) ->
-                    event(entry, ERROR, "uncaught exception in thread '" + name + "': " + thrown);
+                    eventLine(
+                            entry, ERROR, "uncaught exception in thread '" + name + "': " + thrown);
             case AssertionFailed(var name, var thrown, _) ->
-                    event(entry, ERROR, "assertion failed in thread '" + name + "': " + thrown);
+                    eventLine(entry, ERROR, "assertion failed in thread '" + name + "': " + thrown);
             case SpuriousWakeup(var name, var location) ->
-                    event(entry, INFO, "spurious wake-up of thread '" + name + "' at " + location);
+                    eventLine(
+                            entry,
+                            INFO,
+                            "spurious wake-up of thread '" + name + "' at " + location);
             case ThreadDeadlock(var threads, _) ->
-                    event(entry, ERROR, "deadlock between threads " + threads);
+                    eventLine(entry, ERROR, "deadlock between threads " + threads);
             case ProgramHung(var why) ->
-                    event(entry, WARN, "hung: no thread can run again, and " + why);
-            case AgentStarted(var name) -> event(entry, INFO, "started the agent " + name);
+                    eventLine(entry, WARN, "hung: no thread can run again, and " + why);
+            case AgentStarted(var name) -> eventLine(entry, INFO, "started the agent " + name);
             case SubprocessExited(var command, int code) ->
-                    event(entry, INFO, "subprocess '" + command + "' exited with code " + code);
+                    eventLine(entry, INFO, "subprocess '" + command + "' exited with code " + code);
             case SubprocessNotFound(var command) ->
-                    event(entry, WARN, "subprocess '" + command + "': command not found");
-            case UnsupportedFeature(var reason, _) -> event(entry, ERROR, reason);
+                    eventLine(entry, WARN, "subprocess '" + command + "': command not found");
+            case UnsupportedFeature(var reason, _) -> eventLine(entry, ERROR, reason);
             case FeatureRefused(var feature) ->
-                    event(
+                    eventLine(
                             entry,
                             WARN,
                             "asked for " + feature + ", which Faultline does not simulate");
             case NativeCodeUsed(var name, boolean simulated) when simulated ->
-                    event(entry, INFO, "called the simulated C function " + name);
+                    eventLine(entry, INFO, "called the simulated C function " + name);
             case NativeCodeUsed(var name, _) ->
-                    event(entry, INFO, "loaded the JNI library " + name);
-            default -> event(entry, INFO, what.toString());
+                    eventLine(entry, INFO, "loaded the JNI library " + name);
+            default -> eventLine(entry, INFO, what.toString());
         };
     }
 
@@ -256,7 +266,7 @@ public final class MergedLog {
     }
 
     static String describe(ConnectionFailed failed) {
-        return CONNECTION
+        return CONNECTION_FAILURE_PREFIX
                 + "%s (port %s) %s"
                         .formatted(
                                 failed.peer(),
@@ -269,7 +279,7 @@ public final class MergedLog {
                                 });
     }
 
-    private static LogLine event(Trace.Entry entry, LogLevel level, String text) {
+    private static LogLine eventLine(Trace.Entry entry, LogLevel level, String text) {
         return new LogLine(
                 entry.index(), entry.time(), LogLine.host(entry), level, Source.EVENT, text);
     }

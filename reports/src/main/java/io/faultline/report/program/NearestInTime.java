@@ -16,10 +16,10 @@ final class NearestInTime<T> {
 
     private final Comparator<Item<T>> byDistance =
             Comparator.<Item<T>>comparingLong(Item::distance).thenComparingInt(Item::position);
-    private final Queue<Item<T>> kept = new PriorityQueue<>(byDistance.reversed());
+    private final Queue<Item<T>> nearestItems = new PriorityQueue<>(byDistance.reversed());
     private final SimTime focus;
     private final int capacity;
-    private int added;
+    private int addedCount;
 
     NearestInTime(SimTime focus, int capacity) {
         this.focus = focus;
@@ -33,29 +33,29 @@ final class NearestInTime<T> {
     /// Computes the item only if it is kept.
     void addLazily(SimTime time, Supplier<T> value) {
         long distance = Math.abs(time.nanos() - focus.nanos());
-        added++;
-        if (kept.size() == capacity) {
-            if (distance >= kept.element().distance()) {
+        addedCount++;
+        if (nearestItems.size() == capacity) {
+            if (distance >= nearestItems.element().distance()) {
                 return;
             }
-            kept.remove();
+            nearestItems.remove();
         }
-        kept.add(new Item<>(distance, added, value.get()));
+        nearestItems.add(new Item<>(distance, addedCount, value.get()));
     }
 
     List<T> nearestFirst() {
-        return kept.stream().sorted(byDistance).map(Item::value).toList();
+        return nearestItems.stream().sorted(byDistance).map(Item::value).toList();
     }
 
     /// In the order in which they were added.
-    List<T> inOrder() {
-        return kept.stream()
+    List<T> inInsertionOrder() {
+        return nearestItems.stream()
                 .sorted(Comparator.comparingInt(Item::position))
                 .map(Item::value)
                 .toList();
     }
 
-    int omitted() {
-        return added - kept.size();
+    int omittedCount() {
+        return addedCount - nearestItems.size();
     }
 }

@@ -18,7 +18,7 @@ final class OperationDiagram {
 
     private static final int COLUMNS = 24;
 
-    private record Row(SimTime from, SimTime to, String who, String text, String ink) {}
+    private record Row(SimTime from, SimTime to, String actor, String text, String cssClass) {}
 
     private final List<Row> rows = new ArrayList<>();
     private final NavigableSet<SimTime> instants = new TreeSet<>();
@@ -26,7 +26,7 @@ final class OperationDiagram {
     OperationDiagram(Evidence evidence) {
         evidence.operations().forEach(operation -> add(row(operation)));
         for (var fault : evidence.concurrentFaults()) {
-            var text = fault.text() + ", until " + Timestamps.at(fault.to());
+            var text = fault.text() + ", until " + Timestamps.formatInstant(fault.to());
             add(new Row(fault.from(), fault.to(), "", text, "f-fault"));
         }
         rows.sort(Comparator.comparing(Row::from));
@@ -39,7 +39,7 @@ final class OperationDiagram {
     }
 
     private static Row row(Operation operation) {
-        var took = Timestamps.between(operation.from(), operation.to());
+        var took = Timestamps.formatInterval(operation.from(), operation.to());
         var text =
                 "%s (%s %s)%s"
                         .formatted(
@@ -67,14 +67,14 @@ final class OperationDiagram {
 
     /// Lines for a terminal.
     List<String> text() {
-        int width = rows.stream().mapToInt(row -> row.who().length()).max().orElse(0);
+        int width = rows.stream().mapToInt(row -> row.actor().length()).max().orElse(0);
         var lines = new ArrayList<String>();
         for (var row : rows) {
             int from = (int) Math.round(position(row.from()) * COLUMNS);
             int to = (int) Math.round(position(row.to()) * COLUMNS);
             var bar = from == to ? "│" : "├" + "─".repeat(to - from - 1) + "┤";
             var drawn = " ".repeat(from) + bar + " ".repeat(COLUMNS - to);
-            lines.add(EvidenceText.row(row.from(), row.who(), width, drawn + "  " + row.text()));
+            lines.add(EvidenceText.row(row.from(), row.actor(), width, drawn + "  " + row.text()));
         }
         return lines;
     }
@@ -86,11 +86,11 @@ final class OperationDiagram {
             double width = Math.max(0.012, position(row.to()) * 0.98 - from);
             html.write(
                     "<div><time>%s</time><b>%s</b><span>%s</span>",
-                    Timestamps.at(row.from()), row.who(), row.text());
+                    Timestamps.formatInstant(row.from()), row.actor(), row.text());
             html.write(
                     "<svg width=\"100%\" height=\"16\" aria-hidden=\"true\"><rect class=\"%s\""
                             + " x=\"%s\" width=\"%s\" height=\"16\" rx=\"3\"/></svg></div>\n",
-                    row.ink(), Lane.percent(from), Lane.percent(width));
+                    row.cssClass(), Lane.percent(from), Lane.percent(width));
         }
         html.raw("</div>\n");
     }

@@ -10,43 +10,44 @@ import java.util.Map;
 /// debugging (Liblit et al., PLDI 2005). Its rarity is the inverse document frequency.
 public final class PassingRuns {
 
-    private final Map<Integer, Integer> counts = new HashMap<>(); // looked up, never iterated
-    private int runs;
-    private int singletons;
+    private final Map<Integer, Integer> runsByTemplate =
+            new HashMap<>(); // looked up, never iterated
+    private int runCount;
+    private int singletonTemplateCount;
 
     /// @param templates the distinct templates of one passing run
     public synchronized void add(Collection<Integer> templates) {
-        runs++;
+        runCount++;
         for (int template : templates) {
-            int count = counts.merge(template, 1, Integer::sum);
-            singletons += count == 1 ? 1 : count == 2 ? -1 : 0;
+            int count = runsByTemplate.merge(template, 1, Integer::sum);
+            singletonTemplateCount += count == 1 ? 1 : count == 2 ? -1 : 0;
         }
     }
 
-    public synchronized int runs() {
-        return runs;
+    public synchronized int runCount() {
+        return runCount;
     }
 
     /// The number of runs with a template.
-    public synchronized int count(int template) {
-        return counts.getOrDefault(template, 0);
+    public synchronized int runsWithTemplate(int template) {
+        return runsByTemplate.getOrDefault(template, 0);
     }
 
     /// The probability that a passing run has a template, by Laplace's rule of succession.
     public synchronized double frequency(int template) {
-        return (count(template) + 1.0) / (runs + 2);
+        return (runsWithTemplate(template) + 1.0) / (runCount + 2);
     }
 
     /// How many templates a further passing run is expected to have that none had before, by the
     /// Good-Turing estimate.
-    public synchronized double novelty() {
-        return singletons / (runs + 2.0);
+    public synchronized double expectedNewTemplates() {
+        return singletonTemplateCount / (runCount + 2.0);
     }
 
     /// A message that is no warning is discounted by the number of templates that occurred only
     /// once. If that is high, messages contain variable words, and an unseen one means nothing.
     synchronized double rarity(SuspectLine suspect) {
-        double novelty = suspect.isProblem() ? 0 : novelty();
+        double novelty = suspect.isProblem() ? 0 : expectedNewTemplates();
         return Math.max(0, -StrictMath.log(frequency(suspect.template()) + novelty));
     }
 }

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 /// @param witness the trace entry that failed the check
 record PossibleCauses(ProgramRun run, Trace.Entry witness) {
 
-    private static final int FAULTS = 3;
-    private static final int CRASHES = 2;
+    private static final int MAX_FAULTS = 3;
+    private static final int MAX_CRASHES = 2;
 
     /// If the witness is the invocation of a call: what happened while it waited.
-    Stream<Line> duringCall() {
+    Stream<Line> eventsDuringCall() {
         return run.calls().stream()
                 .filter(it -> it.begin() == witness.index())
                 .limit(1)
@@ -35,13 +35,14 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
     }
 
     private Stream<Line> faultsDuring(ClientCall call) {
-        var name = "'" + Excerpts.line(call.toString()) + "'";
+        var name = "'" + Excerpts.truncateLine(call.toString()) + "'";
         return run.faults().stream()
-                .filter(it -> it.tookEffect() && it.distance(witness.time(), run.end(call)) == 0)
+                .filter(it ->
+                        it.tookEffect() && it.distanceNanos(witness.time(), run.end(call)) == 0)
                 .sorted(
                         Comparator.comparingLong(
                                 it -> Math.abs(it.from().nanos() - witness.time().nanos())))
-                .limit(FAULTS)
+                .limit(MAX_FAULTS)
                 .map(it ->
                         new Line(
                                 it.entry(),
@@ -68,7 +69,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
     }
 
     /// If the witness is the response to a read of one value: the write of that value.
-    Stream<Line> origin() {
+    Stream<Line> valueOrigin() {
         return run.calls().stream()
                 .filter(it ->
                         it.kind() == Operation.READ
@@ -77,7 +78,8 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
                         run.calls().reversed().stream()
                                 .filter(it ->
                                         it.begin() < witness.index()
-                                                && it.written().equals(Optional.of(read.result())))
+                                                && it.writtenValue()
+                                                        .equals(Optional.of(read.result())))
                                 .min(Comparator.comparing(it -> !it.object().equals(read.object())))
                                 .stream())
                 .map(write ->
@@ -85,7 +87,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
                                 write.begin(),
                                 run.time(write.begin()),
                                 write.client(),
-                                Excerpts.line(
+                                Excerpts.truncateLine(
                                         "the value that was read comes from '" + write + "'")));
     }
 
@@ -99,7 +101,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
                                 UncaughtException.class,
                                 AssertionFailed.class,
                                 ProcessCrashed.class)) {
-            if (entry.index() < witness.index() && kinds.size() < CRASHES) {
+            if (entry.index() < witness.index() && kinds.size() < MAX_CRASHES) {
                 var text =
                         switch (entry.what()) {
                             case UncaughtException it ->
@@ -120,7 +122,7 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
 
     private static String withFrame(String exception, String stack) {
         return Stream.concat(Stream.of(exception), stack.lines().limit(1))
-                .map(Excerpts::line)
+                .map(Excerpts::truncateLine)
                 .collect(Collectors.joining("\n"));
     }
 }

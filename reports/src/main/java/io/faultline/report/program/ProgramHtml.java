@@ -10,9 +10,9 @@ import java.util.List;
 public final class ProgramHtml {
 
     /// Allows for the attributes that [Html#page] adds to each mark, and for links to the log.
-    private static final double GROWTH = 1.25;
+    private static final double SIZE_OVERHEAD_FACTOR = 1.25;
 
-    private static final int LOG_BYTES = 2_500_000;
+    private static final int MAX_LOG_BYTES = 2_500_000;
     private static final long MILLISECOND = 1_000_000;
 
     private ProgramHtml() {}
@@ -21,25 +21,26 @@ public final class ProgramHtml {
     public static void write(
             ProgramRun run, Verdict verdict, List<FindingBar> findings, int budget, Html html) {
         var evidence = run.evidence(verdict);
-        var timeline = Html.part();
+        var timeline = Html.fragment();
         new TimelineHtml(run, evidence, timeline).write(findings);
-        var unlinked = Html.part();
+        var unlinked = Html.fragment();
         EvidenceHtml.write(evidence, unlinked);
-        int used = (int) (GROWTH * Excerpts.bytes(timeline.toString() + unlinked));
-        var log = new LogHtml(run, evidence, Math.min(LOG_BYTES, budget - used));
+        int used =
+                (int) (SIZE_OVERHEAD_FACTOR * Excerpts.utf8Length(timeline.toString() + unlinked));
+        var log = new LogHtml(run, evidence, Math.min(MAX_LOG_BYTES, budget - used));
         var link = evidence.isEmpty() ? "" : " <small><a href=\"#witness\">Witness</a></small>";
         html.raw("<h2 id=\"when\">Timeline" + link + "</h2>\n" + timeline);
         html.raw("<h2 id=\"output\">Log</h2>\n");
         log.write(html);
         if (!evidence.isEmpty()) {
             html.raw("<h2 id=\"witness\">Witness</h2>\n");
-            EvidenceHtml.write(evidence, log::has, html);
-            debugHint(evidence.getFirst(), html);
+            EvidenceHtml.write(evidence, log::containsEntry, html);
+            writeDebugHint(evidence.getFirst(), html);
         }
     }
 
     /// Suggests a stop before the first operation of the witness, or else before its focus.
-    private static void debugHint(Evidence evidence, Html html) {
+    private static void writeDebugHint(Evidence evidence, Html html) {
         var time =
                 evidence.operations().stream()
                         .map(Evidence.Operation::from)
@@ -48,6 +49,6 @@ public final class ProgramHtml {
         html.write(
                 "<p class=\"note\">To replay the run under a debugger, in this directory:"
                         + " <code>faultline replay . --debug --at %ss</code></p>\n",
-                Timestamps.seconds(time.nanos() / MILLISECOND * MILLISECOND));
+                Timestamps.formatSeconds(time.nanos() / MILLISECOND * MILLISECOND));
     }
 }

@@ -26,35 +26,35 @@ public final class ProgramRun {
 
     private final Trace trace;
     private final SimTime end;
-    private final List<NetworkPartitionState> cuts;
+    private final List<NetworkPartitionState> networkPartitions;
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps dumps;
     private final SortedSet<String> hosts = new TreeSet<>();
     private final List<InjectedFault> faults;
     private final ClientHistory history;
-    private final PassingRuns passing;
+    private final PassingRuns passingRuns;
 
-    /// @param cuts how the network was cut
+    /// @param networkPartitions how the network was cut
     public ProgramRun(
             Trace trace,
             ClientHistory history,
             SimTime end,
-            List<NetworkPartitionState> cuts,
+            List<NetworkPartitionState> networkPartitions,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
             HangDumps dumps,
-            PassingRuns passing) {
-        this.passing = passing;
+            PassingRuns passingRuns) {
+        this.passingRuns = passingRuns;
         this.trace = trace;
         this.history = history;
         this.end = end;
-        this.cuts = List.copyOf(cuts);
+        this.networkPartitions = List.copyOf(networkPartitions);
 
         this.diskLosses = List.copyOf(diskLosses);
         this.dumps = dumps;
         trace.only(ProgramStarted.class).forEach(entry -> hosts.add(entry.actor()));
-        faults = InjectedFault.in(trace, hosts, cuts);
+        faults = InjectedFault.in(trace, hosts, networkPartitions);
         rolePeriods = roles.map(defined -> RolePeriod.in(trace, end, defined)).orElse(List.of());
     }
 
@@ -67,7 +67,7 @@ public final class ProgramRun {
     /// if there are none.
     ///
     /// @param limit the maximum number of them
-    public List<String> requests(Verdict verdict, int limit) {
+    public List<String> anomalyRequestLines(Verdict verdict, int limit) {
         return verdict.judgements().stream()
                 .filter(it -> it.answer() == Answer.VIOLATED)
                 .flatMap(it -> it.anomaly().stream())
@@ -87,8 +87,8 @@ public final class ProgramRun {
         return LogProfile.of(this, verdict);
     }
 
-    PassingRuns passing() {
-        return passing;
+    PassingRuns passingRuns() {
+        return passingRuns;
     }
 
     Trace trace() {
@@ -99,8 +99,8 @@ public final class ProgramRun {
         return end;
     }
 
-    List<NetworkPartitionState> cuts() {
-        return cuts;
+    List<NetworkPartitionState> networkPartitions() {
+        return networkPartitions;
     }
 
     List<RolePeriod> rolePeriods() {

@@ -26,22 +26,22 @@ import java.util.stream.Stream;
 /// @param lines the [history][HostHistory] of both hosts, the other host's roles, and the warning
 record RelatedLines(String identifier, Lines lines) {
 
-    private static final int ROLES = 3;
+    private static final int MAX_ROLE_LINES = 3;
 
     /// Shorter ranges occur by coincidence.
-    private static final int DISTINCTIVE_COUNT = 3;
+    private static final int MIN_DISTINCTIVE_COUNT = 3;
 
     /// How many lines the other host may have logged while it sent what caused the warning.
-    private static final int SENDING_LINES = 3;
+    private static final int MAX_LINES_WHILE_SENDING = 3;
 
-    private static final Duration SENDING_TIME = Duration.ofMillis(10);
+    private static final Duration MAX_SENDING_TIME = Duration.ofMillis(10);
 
     /// A warning, and the last line about its identifier from a host that did not warn likewise.
     private static final class Lead {
         private final Line warning;
         private final String identifier;
         private final Map<String, Line> lastByHost = new LinkedHashMap<>();
-        private final List<String> alsoWarned = new ArrayList<>();
+        private final List<String> otherWarningHosts = new ArrayList<>();
 
         Lead(Line warning, String identifier) {
             this.warning = warning;
@@ -49,14 +49,14 @@ record RelatedLines(String identifier, Lines lines) {
         }
 
         void read(LogLine line) {
-            if (!precedes(line) || line.host().equals(warning.host())) {
+            if (!isOutputBeforeWarning(line) || line.host().equals(warning.host())) {
                 return;
             }
-            int at = Mentions.find(line.text(), identifier, 0);
-            if (at >= 0 && !alsoWarned.contains(line.host())) {
+            int at = Mentions.indexOfWord(line.text(), identifier, 0);
+            if (at >= 0 && !otherWarningHosts.contains(line.host())) {
                 var message = line.message(at);
                 if (message.text().equals(warning.text())) {
-                    alsoWarned.add(line.host());
+                    otherWarningHosts.add(line.host());
                     lastByHost.remove(line.host());
                 } else {
                     lastByHost.put(line.host(), message);
@@ -64,7 +64,7 @@ record RelatedLines(String identifier, Lines lines) {
             }
         }
 
-        boolean precedes(LogLine line) {
+        boolean isOutputBeforeWarning(LogLine line) {
             return line.entry() < warning.entry() && line.source() == Source.OUTPUT;
         }
 
@@ -79,7 +79,7 @@ record RelatedLines(String identifier, Lines lines) {
     static Optional<RelatedLines> of(ProgramRun run, List<Line> warnings, SimTime since) {
         var leads = new ArrayList<Lead>();
         for (var warning : warnings) {
-            Identifiers.last(warning.text())
+            Identifiers.trailingIdentifier(warning.text())
                     .filter(word -> !run.hosts().contains(word))
                     .ifPresent(word -> leads.add(new Lead(warning, word)));
         }
@@ -105,13 +105,13 @@ record RelatedLines(String identifier, Lines lines) {
                 line -> {
                     sender.read(line);
                     receiver.read(line);
-                    if (lead.precedes(line)
+                    if (lead.isOutputBeforeWarning(line)
                             && line.entry() > origin.entry()
                             && line.host().equals(origin.host())
-                            && !line.time().plus(SENDING_TIME).isBefore(warning.time())) {
+                            && !line.time().plus(MAX_SENDING_TIME).isBefore(warning.time())) {
                         sending.add(line.message(0));
                     }
-                    if (sending.size() > SENDING_LINES) {
+                    if (sending.size() > MAX_LINES_WHILE_SENDING) {
                         sending.removeFirst();
                     }
                 });
@@ -121,11 +121,11 @@ record RelatedLines(String identifier, Lines lines) {
                         .filter(it -> it.entry() > sender.start() && it.entry() < warning.entry())
                         .map(it ->
                                 new Line(it.entry(), it.from(), it.host(), "became " + it.roles()))
-                        .limit(ROLES);
+                        .limit(MAX_ROLE_LINES);
         var others =
-                lead.alsoWarned.isEmpty()
+                lead.otherWarningHosts.isEmpty()
                         ? ""
-                        : " (also on " + Excerpts.list(lead.alsoWarned) + ")";
+                        : " (also on " + Excerpts.abbreviatedList(lead.otherWarningHosts) + ")";
         var lines = new TreeMap<Integer, Line>();
         Stream.of(
                         roles,
@@ -140,11 +140,12 @@ record RelatedLines(String identifier, Lines lines) {
 
     /// Adds a remark if a range that begins at the identifier is as long as the number of missing
     /// writes. The identifier is then probably a position in a replicated log.
-    RelatedLines comparedWith(int missing) {
-        var start = Identifiers.position(identifier).filter(_ -> missing >= DISTINCTIVE_COUNT);
+    RelatedLines withMissingCountRemark(int missing) {
+        var start =
+                Identifiers.numericValue(identifier).filter(_ -> missing >= MIN_DISTINCTIVE_COUNT);
         return lines.lines().stream()
-                .flatMap(line -> Identifiers.like(identifier, line.text()).stream())
-                .flatMap(end -> start.flatMap(from -> range(from, end, missing)).stream())
+                .flatMap(line -> Identifiers.similarTo(identifier, line.text()).stream())
+                .flatMap(end -> start.flatMap(from -> describeRange(from, end, missing)).stream())
                 .findFirst()
                 .map(range ->
                         withRemark(
@@ -153,8 +154,8 @@ record RelatedLines(String identifier, Lines lines) {
                 .orElse(this);
     }
 
-    private Optional<String> range(BigInteger from, String end, int length) {
-        var distance = Identifiers.position(end).map(to -> to.subtract(from));
+    private Optional<String> describeRange(BigInteger from, String end, int length) {
+        var distance = Identifiers.numericValue(end).map(to -> to.subtract(from));
         if (distance.equals(Optional.of(BigInteger.valueOf(length)))) {
             return Optional.of("after %s up to %s".formatted(identifier, end));
         }

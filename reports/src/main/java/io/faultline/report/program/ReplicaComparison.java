@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// @param diverged whether some server has all of the writes
 record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
 
-    private static final int SHOWN = 12;
+    private static final int MAX_SHOWN = 12;
 
     /// @param writes the missing writes, in order of acknowledgement
     static ReplicaComparison of(List<ClientCall> writes, ProgramRun run) {
@@ -36,16 +36,17 @@ record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
         var lines =
                 reads.values().stream()
                         .sorted(Comparator.comparing(run::end))
-                        .limit(SHOWN)
+                        .limit(MAX_SHOWN)
                         .map(read -> line(read, writes, run))
                         .toList();
         return new ReplicaComparison(
                 Optional.of(new Lines(lines, reads.size() - lines.size())),
-                reads.values().stream().anyMatch(read -> found(read, writes) == writes.size()));
+                reads.values().stream()
+                        .anyMatch(read -> countWritesReturned(read, writes) == writes.size()));
     }
 
     private static Line line(ClientCall read, List<ClientCall> writes, ProgramRun run) {
-        long found = found(read, writes);
+        long found = countWritesReturned(read, writes);
         var share =
                 writes.size() == 1
                         ? found == 1 ? "has the write" : "lacks the write"
@@ -61,13 +62,13 @@ record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
                 read.end().orElseThrow(),
                 run.end(read),
                 read.client(),
-                Excerpts.line(read.server().orElseThrow()) + " " + share);
+                Excerpts.truncateLine(read.server().orElseThrow()) + " " + share);
     }
 
-    private static long found(ClientCall read, List<ClientCall> writes) {
+    private static long countWritesReturned(ClientCall read, List<ClientCall> writes) {
         Set<String> items = new HashSet<>(read.items());
         return writes.stream()
-                .filter(it -> it.written().filter(items::contains).isPresent())
+                .filter(it -> it.writtenValue().filter(items::contains).isPresent())
                 .count();
     }
 }

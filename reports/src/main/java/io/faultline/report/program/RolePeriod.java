@@ -28,10 +28,10 @@ record RolePeriod(int entry, String host, String roles, SimTime from, SimTime to
                     var host = LogLine.host(entry);
                     var roles =
                             defined.rules().keySet().stream()
-                                    .filter(role -> cast.isPlayed(role, host))
+                                    .filter(role -> cast.hasRole(role, host))
                                     .collect(Collectors.joining(", "));
                     if (current.containsKey(host) && !current.get(host).roles.equals(roles)) {
-                        periods.add(current.remove(host).until(entry.time()));
+                        periods.add(current.remove(host).withEnd(entry.time()));
                     }
                     if (!roles.isEmpty()) {
                         current.putIfAbsent(
@@ -44,7 +44,7 @@ record RolePeriod(int entry, String host, String roles, SimTime from, SimTime to
         return periods;
     }
 
-    private RolePeriod until(SimTime end) {
+    private RolePeriod withEnd(SimTime end) {
         return new RolePeriod(entry, host, roles, from, end);
     }
 }

@@ -9,28 +9,28 @@ import java.util.List;
 /// rows. Intervals must be placed in order of their start.
 final class RowLayout {
 
-    private final List<SimTime> ends = new ArrayList<>();
-    private final int limit;
+    private final List<SimTime> rowEndTimes = new ArrayList<>();
+    private final int maxRows;
 
-    /// @param limit further intervals overlap in the last row
-    RowLayout(int limit) {
-        this.limit = limit;
+    /// @param maxRows further intervals overlap in the last row
+    RowLayout(int maxRows) {
+        this.maxRows = maxRows;
     }
 
-    int place(SimTime from, SimTime to) {
-        for (int row = 0; row < ends.size(); row++) {
-            if (!ends.get(row).isAfter(from)) {
-                ends.set(row, to);
+    int assignRow(SimTime from, SimTime to) {
+        for (int row = 0; row < rowEndTimes.size(); row++) {
+            if (!rowEndTimes.get(row).isAfter(from)) {
+                rowEndTimes.set(row, to);
                 return row;
             }
         }
-        if (ends.size() < limit) {
-            ends.add(to);
+        if (rowEndTimes.size() < maxRows) {
+            rowEndTimes.add(to);
         }
-        return ends.size() - 1;
+        return rowEndTimes.size() - 1;
     }
 
-    int count() {
-        return ends.size();
+    int rowCount() {
+        return rowEndTimes.size();
     }
 }

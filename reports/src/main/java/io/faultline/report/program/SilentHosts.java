@@ -19,37 +19,37 @@ import java.util.stream.Stream;
 final class SilentHosts {
 
     /// The fewest steps that show a pattern, and the most writes for each.
-    private static final int PATTERN = 5;
+    private static final int MIN_STEPS = 5;
 
-    private static final int SPARSEST = 4;
+    private static final int MAX_WRITES_PER_STEP = 4;
 
     /// A silence counts if this many lines were due in it.
-    private static final int DUE = 3;
+    private static final int MIN_MISSED_LINES = 3;
 
-    private static final int DISTINCT = 10_000;
-    private static final int SHOWN = 2;
+    private static final int MAX_SERIES = 10_000;
+    private static final int MAX_SHOWN = 2;
 
     /// @param steps how many of its lines were the first since a write; a burst is one step
     private record Series(int first, LogLine last, int count, int steps) {}
 
-    private final SimTime failure;
+    private final SimTime failureTime;
     private final Set<String> clients;
 
     /// The trace indices of the acknowledgements before the failure, in order.
-    private final List<Integer> writes;
+    private final List<Integer> acknowledgementEntries;
 
     /// By host and template.
     private final Map<List<String>, Series> series = new LinkedHashMap<>();
 
-    SilentHosts(ProgramRun run, SimTime failure) {
-        this.failure = failure;
+    SilentHosts(ProgramRun run, SimTime failureTime) {
+        this.failureTime = failureTime;
         clients = run.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
-        writes =
+        acknowledgementEntries =
                 run.calls().stream()
                         .filter(it ->
                                 it.writes()
                                         && it.status() == ClientCall.Status.OK
-                                        && !run.end(it).isAfter(failure))
+                                        && !run.end(it).isAfter(failureTime))
                         .map(it -> it.end().orElseThrow())
                         .sorted()
                         .toList();
@@ -59,19 +59,19 @@ final class SilentHosts {
         if (line.source() != Source.OUTPUT
                 || line.level().isProblem()
                 || clients.contains(line.host())
-                || line.time().isAfter(failure)) {
+                || line.time().isAfter(failureTime)) {
             return;
         }
         var key = List.of(line.host(), LogTemplate.of(line.text()));
-        if (series.size() < DISTINCT || series.containsKey(key)) {
+        if (series.size() < MAX_SERIES || series.containsKey(key)) {
             series.merge(
                     key,
                     new Series(line.entry(), line, 1, 1),
-                    (before, _) -> extended(before, line));
+                    (before, _) -> extendSeries(before, line));
         }
     }
 
-    private Series extended(Series before, LogLine line) {
+    private Series extendSeries(Series before, LogLine line) {
         boolean isStep = writesAfter(before.last.entry()) > writesAfter(line.entry());
         return new Series(before.first, line, before.count + 1, before.steps + (isStep ? 1 : 0));
     }
@@ -85,20 +85,20 @@ final class SilentHosts {
                                 it.last.host(),
                                 it,
                                 (one, other) -> other.steps > one.steps ? other : one));
-        return usual.values().stream().filter(this::hasStopped).limit(SHOWN).map(this::line);
+        return usual.values().stream().filter(this::hasStopped).limit(MAX_SHOWN).map(this::line);
     }
 
     private boolean hasStopped(Series lines) {
         int during = writesAfter(lines.first) - writesAfter(lines.last.entry());
         int after = writesAfter(lines.last.entry());
-        return lines.steps >= PATTERN
-                && during <= SPARSEST * lines.steps
-                && (long) after * lines.steps >= (long) DUE * during;
+        return lines.steps >= MIN_STEPS
+                && during <= MAX_WRITES_PER_STEP * lines.steps
+                && (long) after * lines.steps >= (long) MIN_MISSED_LINES * during;
     }
 
     private int writesAfter(int entry) {
-        int position = Collections.binarySearch(writes, entry);
-        return writes.size() - (position < 0 ? -1 - position : position + 1);
+        int position = Collections.binarySearch(acknowledgementEntries, entry);
+        return acknowledgementEntries.size() - (position < 0 ? -1 - position : position + 1);
     }
 
     private Line line(Series lines) {

@@ -18,12 +18,12 @@ import java.util.TreeMap;
 final class StartupBanners {
 
     /// A start-up lasts this long beyond the program's first open port, or else beyond its start.
-    private static final Duration MARGIN = Duration.ofMillis(200);
+    private static final Duration STARTUP_MARGIN = Duration.ofMillis(200);
 
     /// @param until when the start-up is over
     private record Start(SimTime until, boolean isFirst, boolean hasListened) {}
 
-    private final SimTime trouble;
+    private final SimTime firstFaultOrFailure;
 
     /// The starts of each host by their trace index; looked up, never iterated.
     private final Map<String, TreeMap<Integer, Start>> starts = new HashMap<>();
@@ -31,13 +31,13 @@ final class StartupBanners {
     /// The templates of the first start-ups; looked up, never iterated.
     private final Set<String> templates = new HashSet<>();
 
-    /// @param trouble the first fault, or else the failure. A start-up that lasts until then
-    ///   teaches nothing about banners
-    StartupBanners(Trace trace, SimTime trouble) {
-        this.trouble = trouble;
+    /// @param firstFaultOrFailure the first fault, or else the failure. A start-up that lasts until
+    ///   then teaches nothing about banners
+    StartupBanners(Trace trace, SimTime firstFaultOrFailure) {
+        this.firstFaultOrFailure = firstFaultOrFailure;
         for (var entry : trace.only(ProgramStarted.class, PortOpened.class)) {
             var own = starts.computeIfAbsent(entry.actor(), _ -> new TreeMap<>());
-            var until = entry.time().plus(MARGIN);
+            var until = entry.time().plus(STARTUP_MARGIN);
             if (entry.what() instanceof ProgramStarted) {
                 own.put(entry.index(), new Start(until, own.isEmpty(), false));
             } else if (!own.isEmpty() && !own.lastEntry().getValue().hasListened) {
@@ -47,7 +47,7 @@ final class StartupBanners {
     }
 
     /// Lines must be passed in order. An error or an exception is never a banner.
-    boolean contains(LogLine line) {
+    boolean isBanner(LogLine line) {
         if (line.source() != Source.OUTPUT
                 || line.level() == LogLevel.ERROR
                 || !starts.containsKey(line.host())) {
@@ -60,7 +60,7 @@ final class StartupBanners {
             return false;
         }
         var template = LogTemplate.of(line.text());
-        if (start.getValue().isFirst && start.getValue().until.isBefore(trouble)) {
+        if (start.getValue().isFirst && start.getValue().until.isBefore(firstFaultOrFailure)) {
             templates.add(template);
         }
         return templates.contains(template);

@@ -33,18 +33,18 @@ public record SuspectLine(int template, int weight, boolean isProblem, Line line
                         .toList();
         for (var candidate : candidates) {
             if (ranked.size() < limit
-                    && ranked.stream().noneMatch(it -> candidate.repeats(it, passing))) {
+                    && ranked.stream().noneMatch(it -> candidate.isRedundantWith(it, passing))) {
                 ranked.add(candidate);
             }
         }
         return ranked;
     }
 
-    private boolean repeats(SuspectLine other, PassingRuns passing) {
-        return passing.runs() > 0
-                && passing.count(template) == passing.count(other.template)
+    private boolean isRedundantWith(SuspectLine other, PassingRuns passing) {
+        return passing.runCount() > 0
+                && passing.runsWithTemplate(template) == passing.runsWithTemplate(other.template)
                 && line.host().equals(other.line.host())
                 && Math.abs(line.time().nanos() - other.line.time().nanos())
-                        <= LogClassifier.SAME_RECORD;
+                        <= LogClassifier.SAME_RECORD_NANOS;
     }
 }

@@ -15,39 +15,40 @@ import java.util.function.ToDoubleFunction;
 /// run. No rule is specific to a program.
 final class SuspectSearch {
 
-    private static final int SHOWN = 8;
-    private static final int DISTINCT = 10_000;
+    private static final int MAX_SHOWN = 8;
+    private static final int MAX_TEMPLATES = 10_000;
 
     /// A record that this fraction of the passing runs have is never shown.
-    private static final double USUAL = 0.75;
+    private static final double COMMON_RUN_FRACTION = 0.75;
 
     /// The factors of a weight, relative to an error.
-    private static final double WARNING = 0.8;
+    private static final double WARNING_FACTOR = 0.8;
 
-    private static final double OTHER = 0.4;
-    private static final double WITH_EXCEPTION = 1.25;
-    private static final double FIRST_ERROR = 1.5;
-    private static final double BEFORE_OPERATION = 0.5;
-    private static final double BEFORE_FAULTS = 0.2;
-    private static final double PER_REPETITION = 0.25;
+    private static final double INFO_FACTOR = 0.4;
+    private static final double EXCEPTION_FACTOR = 1.25;
+    private static final double FIRST_ERROR_FACTOR = 1.5;
+    private static final double BEFORE_OPERATION_FACTOR = 0.5;
+    private static final double BEFORE_FAULTS_FACTOR = 0.2;
+    private static final double REPETITION_FACTOR = 0.25;
 
     /// Any fault breaks connections. Passing runs show that; without them, it is assumed.
-    private static final double BROKEN_CONNECTION = 0.5;
+    private static final double BROKEN_CONNECTION_FACTOR = 0.5;
 
     private static final List<String> CONNECTION_EXCEPTIONS =
             List.of("java.net.", "java.io.EOFException", "java.nio.channels.Closed");
 
     /// The period in which the cause lies.
     ///
-    /// @param operation the start of the first operation that is involved, or else the first fault
-    record Period(SimTime firstFault, SimTime operation, SimTime failure) {}
+    /// @param operationStart the start of the first operation that is involved, or else the first
+    ///   fault
+    record Period(SimTime firstFault, SimTime operationStart, SimTime failure) {}
 
     /// @param best the occurrence with the highest weight
     private record Occurrences(LogRecord best, double weight, SimTime first, int count) {}
 
     private final Period period;
     private final ToDoubleFunction<String> hostWeight;
-    private final Map<Integer, Occurrences> kinds = new LinkedHashMap<>();
+    private final Map<Integer, Occurrences> occurrencesByTemplate = new LinkedHashMap<>();
     private LogRecord firstError;
 
     /// @param hostWeight 1 for a host that the failure implicates, less for others
@@ -64,9 +65,11 @@ final class SuspectSearch {
         if (isEarlierError(record)) {
             firstError = record;
         }
-        int template = record.template();
-        if (kinds.size() < DISTINCT || kinds.containsKey(template)) {
-            kinds.merge(template, new Occurrences(record, weight(record), time, 1), this::merge);
+        int template = record.templateHash();
+        if (occurrencesByTemplate.size() < MAX_TEMPLATES
+                || occurrencesByTemplate.containsKey(template)) {
+            occurrencesByTemplate.merge(
+                    template, new Occurrences(record, weight(record), time, 1), this::merge);
         }
     }
 
@@ -80,12 +83,12 @@ final class SuspectSearch {
                 && (firstError == null || message.entry() < firstError.message().entry());
     }
 
-    private boolean isWithFirstError(LogLine message) {
+    private boolean coincidesWithFirstError(LogLine message) {
         return firstError != null
                 && message.level() == LogLevel.ERROR
                 && message.host().equals(firstError.message().host())
                 && Math.abs(message.time().nanos() - firstError.message().time().nanos())
-                        <= LogClassifier.SAME_RECORD;
+                        <= LogClassifier.SAME_RECORD_NANOS;
     }
 
     private static boolean isBrokenConnection(LogRecord record) {
@@ -103,25 +106,25 @@ final class SuspectSearch {
         double level =
                 switch (message.level()) {
                     case ERROR -> 1;
-                    case WARN -> message.source() == Source.EVENT ? OTHER : WARNING;
-                    case INFO, DEBUG -> OTHER;
+                    case WARN -> message.source() == Source.EVENT ? INFO_FACTOR : WARNING_FACTOR;
+                    case INFO, DEBUG -> INFO_FACTOR;
                 };
         return level
-                * (record.rootCause().isPresent() ? WITH_EXCEPTION : 1)
+                * (record.rootCause().isPresent() ? EXCEPTION_FACTOR : 1)
                 * (message.host().isEmpty() ? 1 : hostWeight.applyAsDouble(message.host()))
                 * Math.sqrt(recency(message.time()));
     }
 
     private double recency(SimTime time) {
         if (time.isBefore(period.firstFault())) {
-            return BEFORE_FAULTS;
+            return BEFORE_FAULTS_FACTOR;
         }
-        return time.isBefore(period.operation()) ? BEFORE_OPERATION : 1;
+        return time.isBefore(period.operationStart()) ? BEFORE_OPERATION_FACTOR : 1;
     }
 
     /// @param isCompared whether they will be compared with passing runs
     List<SuspectLine> suspects(boolean isCompared) {
-        return kinds.entrySet().stream()
+        return occurrencesByTemplate.entrySet().stream()
                 .map(it -> suspect(it.getKey(), it.getValue(), isCompared))
                 .toList();
     }
@@ -130,10 +133,12 @@ final class SuspectSearch {
     private SuspectLine suspect(int template, Occurrences all, boolean isCompared) {
         double weight =
                 all.weight
-                        * (!isCompared && isBrokenConnection(all.best) ? BROKEN_CONNECTION : 1)
-                        * (isWithFirstError(all.best.message()) ? FIRST_ERROR : 1)
+                        * (!isCompared && isBrokenConnection(all.best)
+                                ? BROKEN_CONNECTION_FACTOR
+                                : 1)
+                        * (coincidesWithFirstError(all.best.message()) ? FIRST_ERROR_FACTOR : 1)
                         * Math.sqrt(recency(all.first))
-                        / (1 + PER_REPETITION * StrictMath.log(all.count));
+                        / (1 + REPETITION_FACTOR * StrictMath.log(all.count));
         return new SuspectLine(
                 template,
                 (int) Math.round(100 * weight),
@@ -145,23 +150,27 @@ final class SuspectSearch {
     /// the first fault qualify.
     Lines lines(PassingRuns passing) {
         var candidates =
-                suspects(passing.runs() > 0).stream()
+                suspects(passing.runCount() > 0).stream()
                         .filter(it ->
-                                passing.runs() > 0
+                                passing.runCount() > 0
                                         || it.isProblem()
                                                 && !it.line().time().isBefore(period.firstFault()))
-                        .filter(it -> passing.frequency(it.template()) < USUAL)
+                        .filter(it -> passing.frequency(it.template()) < COMMON_RUN_FRACTION)
                         .toList();
         var lines =
-                SuspectLine.ranked(candidates, passing, SHOWN).stream()
-                        .map(it -> it.line().withText(share(it, passing) + it.line().text()))
+                SuspectLine.ranked(candidates, passing, MAX_SHOWN).stream()
+                        .map(it ->
+                                it.line()
+                                        .withText(passingRunsLabel(it, passing) + it.line().text()))
                         .toList();
         return new Lines(lines, 0);
     }
 
-    private static String share(SuspectLine suspect, PassingRuns passing) {
-        return passing.runs() == 0
+    private static String passingRunsLabel(SuspectLine suspect, PassingRuns passing) {
+        return passing.runCount() == 0
                 ? ""
-                : "[%s/%s] ".formatted(passing.count(suspect.template()), passing.runs());
+                : "[%s/%s] "
+                        .formatted(
+                                passing.runsWithTemplate(suspect.template()), passing.runCount());
     }
 }

@@ -14,7 +14,7 @@ final class TimeAxis {
     private TimeAxis() {}
 
     /// The smallest of 1, 2, 5, 10, 20, … milliseconds that divides a span into at most `parts`.
-    static long step(long nanos, int parts) {
+    static long tickInterval(long nanos, int parts) {
         for (long decade = 1_000_000; true; decade *= 10) {
             for (int factor : List.of(1, 2, 5)) {
                 if (nanos / parts <= decade * factor) {
@@ -26,13 +26,13 @@ final class TimeAxis {
 
     static void write(SimTime end, Html html) {
         html.raw("<div class=\"lane axis\"><span></span><svg width=\"100%\" height=\"18\">");
-        long step = step(end.nanos(), TICKS);
+        long step = tickInterval(end.nanos(), TICKS);
         for (long time = 0; time < end.nanos(); time += step) {
             var x = Lane.percent(Lane.fraction(new SimTime(time), end));
             html.write(
                     "<line class=\"s-muted\" x1=\"%s\" x2=\"%s\" y1=\"4\" y2=\"18\"/>"
                             + "<text class=\"f-muted\" x=\"%s\" dx=\"3\" y=\"13\">%ss</text>",
-                    x, x, x, Timestamps.seconds(time));
+                    x, x, x, Timestamps.formatSeconds(time));
         }
         html.raw("</svg></div>\n");
     }

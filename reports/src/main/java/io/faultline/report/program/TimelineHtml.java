@@ -19,7 +19,7 @@ final class TimelineHtml {
     private static final int CLIENT_BYTES = 450_000;
     private static final int CHART_BYTES = 250_000;
     private static final int CONNECTION_BYTES = 250_000;
-    private static final int LANES = 100;
+    private static final int MAX_LANES = 100;
 
     private final ProgramRun run;
     private final List<Evidence> evidence;
@@ -36,11 +36,13 @@ final class TimelineHtml {
     void write(List<FindingBar> findings) {
         html.write(
                 "<div class=\"card\" id=\"lanes\" data-end=\"%s\"",
-                Timestamps.seconds(run.end().nanos()));
+                Timestamps.formatSeconds(run.end().nanos()));
         evidence.stream()
                 .limit(1)
                 .forEach(it ->
-                        html.write(" data-focus=\"%s\"", Timestamps.seconds(it.focus().nanos())));
+                        html.write(
+                                " data-focus=\"%s\"",
+                                Timestamps.formatSeconds(it.focus().nanos())));
         html.raw(
                 """
                 ><div class="controls" hidden><button type="button" id="zoom-in">Zoom in</button>\
@@ -52,25 +54,25 @@ final class TimelineHtml {
                 <div id="tracks"><div id="cursor" hidden></div><div id="selection" hidden></div>
                 """);
         TimeAxis.write(run.end(), html);
-        boolean isMerged = lanes(FindingBar.lanes(findings), FINDING_BYTES);
-        isMerged |= lanes(HostLanes.of(run, evidence), HOST_BYTES);
-        isMerged |= lanes(ClientLanes.of(run), CLIENT_BYTES);
-        isMerged |= lanes(ClientLanes.charts(run), CHART_BYTES);
+        boolean isMerged = writeLanes(FindingBar.lanes(findings), FINDING_BYTES);
+        isMerged |= writeLanes(HostLanes.of(run, evidence), HOST_BYTES);
+        isMerged |= writeLanes(ClientLanes.of(run), CLIENT_BYTES);
+        isMerged |= writeLanes(ClientLanes.charts(run), CHART_BYTES);
         var connections = ConnectionLanes.of(run);
         if (!connections.isEmpty()) {
             html.write(
                     "<details id=\"connections\"><summary>Connections: %s of hosts</summary>\n",
                     Quantity.count(connections.size(), "pair"));
-            isMerged |= lanes(connections, CONNECTION_BYTES);
+            isMerged |= writeLanes(connections, CONNECTION_BYTES);
             html.raw("<ul class=\"legend\">");
-            key("f-healthy", 18, "traffic");
-            key("f-fault", 18, "link cut");
-            key("f-bad", 2, "refused, reset or timed out");
-            dot("f-muted", "lost packet");
+            writeLegendBar("f-healthy", 18, "traffic");
+            writeLegendBar("f-fault", 18, "link cut");
+            writeLegendBar("f-bad", 2, "refused, reset or timed out");
+            writeLegendDot("f-muted", "lost packet");
             html.raw("</ul></details>\n");
         }
         html.raw("</div>\n<p id=\"picked\" class=\"note\" role=\"status\" hidden></p>\n");
-        legend();
+        writeLegend();
         if (isMerged) {
             html.raw("<p class=\"note\">To limit the size of this report, neighbouring marks of");
             html.raw(" the same kind are merged; their tooltips give the count.</p>\n");
@@ -81,15 +83,15 @@ final class TimelineHtml {
     /// Shares a budget among lanes; the smaller ones leave their remainder to the larger ones.
     ///
     /// @return whether marks were merged
-    private boolean lanes(List<Lane> all, int budget) {
-        var lanes = all.stream().limit(LANES).toList();
+    private boolean writeLanes(List<Lane> all, int budget) {
+        var lanes = all.stream().limit(MAX_LANES).toList();
         var written = new IdentityHashMap<Lane, String>();
         int left = budget;
         for (var lane : lanes.stream().sorted(Comparator.comparingInt(Lane::size)).toList()) {
-            var part = Html.part();
+            var part = Html.fragment();
             lane.write(run.end(), failure, left / (lanes.size() - written.size()), part);
             written.put(lane, part.toString());
-            left -= Excerpts.bytes(part.toString());
+            left -= Excerpts.utf8Length(part.toString());
         }
         lanes.forEach(lane -> html.raw(written.get(lane)));
         if (lanes.size() < all.size()) {
@@ -100,42 +102,43 @@ final class TimelineHtml {
         return lanes.stream().anyMatch(Lane::isMerged);
     }
 
-    private void legend() {
+    private void writeLegend() {
         html.raw("<ul class=\"legend\">");
-        key("f-fault", 18, "fault");
+        writeLegendBar("f-fault", 18, "fault");
         for (var state : List.of(HostState.PAUSED, HostState.KILLED, HostState.CRASHED)) {
-            key(state.ink(), 18, state.description());
+            writeLegendBar(state.cssClass(), 18, state.description());
         }
         if (!run.rolePeriods().isEmpty()) {
-            key("f-detecting", 18, "role");
+            writeLegendBar("f-detecting", 18, "role");
         }
-        key("f-bad", 2, "warning or error");
+        writeLegendBar("f-bad", 2, "warning or error");
         if (!run.calls().isEmpty()) {
             for (var status : Status.values()) {
-                key(ClientLanes.ink(status), 18, ClientLanes.label(status));
+                writeLegendBar(ClientLanes.cssClass(status), 18, ClientLanes.label(status));
             }
         }
         evidence.stream()
                 .limit(1)
                 .filter(it -> !it.mentions().lines().isEmpty())
-                .forEach(it -> dot("f-found", "mentions " + String.join(" or ", it.values())));
+                .forEach(it ->
+                        writeLegendDot("f-found", "mentions " + String.join(" or ", it.values())));
         for (var time : failure) {
             html.write(
                     "<li><svg class=\"sign\" width=\"4\" height=\"14\"><line class=\"s-bad\""
                             + " x1=\"2\" x2=\"2\" y2=\"14\"/></svg>failure at %s</li>",
-                    Timestamps.at(time));
+                    Timestamps.formatInstant(time));
         }
         html.raw("</ul>\n");
     }
 
-    private void key(String ink, int width, String meaning) {
+    private void writeLegendBar(String ink, int width, String meaning) {
         html.write(
                 "<li><svg class=\"sign\" width=\"%s\" height=\"12\"><rect class=\"%s\""
                         + " width=\"%s\" height=\"12\"/></svg>%s</li>",
                 width, ink, width, meaning);
     }
 
-    private void dot(String ink, String meaning) {
+    private void writeLegendDot(String ink, String meaning) {
         html.write(
                 "<li><svg class=\"sign\" width=\"8\" height=\"8\"><circle class=\"%s\" cx=\"4\""
                         + " cy=\"4\" r=\"4\"/></svg>%s</li>",

@@ -11,16 +11,16 @@ final class Timestamps {
     private Timestamps() {}
 
     /// An instant, to the millisecond.
-    static String at(SimTime time) {
+    static String formatInstant(SimTime time) {
         return Quantity.inMilliseconds(time.toString());
     }
 
-    static String between(SimTime from, SimTime to) {
+    static String formatInterval(SimTime from, SimTime to) {
         return Quantity.time(to.nanos() - from.nanos());
     }
 
     /// An exact number of seconds, without a unit.
-    static String seconds(long nanos) {
+    static String formatSeconds(long nanos) {
         return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
     }
 }

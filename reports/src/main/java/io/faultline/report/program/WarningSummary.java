@@ -16,10 +16,10 @@ import java.util.Set;
 /// of the hosts that the violation names, then the warnings closest in time to the focus.
 final class WarningSummary {
 
-    private static final int SHOWN = 15;
-    private static final int RARE = 5;
-    private static final int IDENTIFIED = 30;
-    private static final int DISTINCT = 10_000;
+    private static final int MAX_SHOWN = 15;
+    private static final int MAX_RARE_WARNINGS = 5;
+    private static final int MAX_WARNINGS_WITH_ID = 30;
+    private static final int MAX_GROUPS = 10_000;
 
     /// @param line the member that is closest to the focus
     private record Group(Line line, LogLevel level, int count) {}
@@ -28,38 +28,40 @@ final class WarningSummary {
     private final SimTime from;
     private final SimTime to;
     private final SimTime focus;
-    private final Set<String> accused;
-    private final NearestInTime<Line> identified;
-    private int ungrouped;
+    private final Set<String> suspectHosts;
+    private final NearestInTime<Line> warningsWithId;
+    private int ungroupedCount;
 
-    /// @param accused the hosts that the violation names
-    WarningSummary(SimTime from, SimTime to, SimTime focus, Set<String> accused) {
-        this.accused = accused;
+    /// @param suspectHosts the hosts that the violation names
+    WarningSummary(SimTime from, SimTime to, SimTime focus, Set<String> suspectHosts) {
+        this.suspectHosts = suspectHosts;
         this.from = from;
         this.to = to;
         this.focus = focus;
-        identified = new NearestInTime<>(focus, IDENTIFIED);
+        warningsWithId = new NearestInTime<>(focus, MAX_WARNINGS_WITH_ID);
     }
 
     void read(LogLine line) {
         if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
             return;
         }
-        if (line.source() == Source.OUTPUT && accused.contains(line.host())) {
+        if (line.source() == Source.OUTPUT && suspectHosts.contains(line.host())) {
             var message = line.message(0);
-            Identifiers.last(message.text()).ifPresent(_ -> identified.add(line.time(), message));
+            Identifiers.trailingIdentifier(message.text())
+                    .ifPresent(_ -> warningsWithId.add(line.time(), message));
         }
         // When a host is down, connections fail on all others; these must not crowd out their
         // output.
         var host =
-                line.source() == Source.EVENT && line.text().startsWith(MergedLog.CONNECTION)
+                line.source() == Source.EVENT
+                                && line.text().startsWith(MergedLog.CONNECTION_FAILURE_PREFIX)
                         ? ""
                         : line.host();
         var key = List.of(host, LogTemplate.of(line.text()));
-        if (groups.size() < DISTINCT || groups.containsKey(key)) {
+        if (groups.size() < MAX_GROUPS || groups.containsKey(key)) {
             groups.merge(key, new Group(line.message(0), line.level(), 1), this::merge);
         } else {
-            ungrouped++;
+            ungroupedCount++;
         }
     }
 
@@ -73,16 +75,16 @@ final class WarningSummary {
     }
 
     /// Warnings of an accused host that end in an identifier.
-    List<Line> identified() {
-        return identified.inOrder();
+    List<Line> warningsWithId() {
+        return warningsWithId.inInsertionOrder();
     }
 
     /// Warnings that an accused host printed only once, the closest to the focus first.
-    private List<Line> rare() {
+    private List<Line> rareWarnings() {
         return groups.values().stream()
-                .filter(it -> it.count() == 1 && accused.contains(it.line().host()))
+                .filter(it -> it.count() == 1 && suspectHosts.contains(it.line().host()))
                 .sorted(Comparator.comparingLong(this::distance))
-                .limit(RARE)
+                .limit(MAX_RARE_WARNINGS)
                 .map(Group::line)
                 .toList();
     }
@@ -95,7 +97,7 @@ final class WarningSummary {
                         .filter(group ->
                                 group.count() > 1 || !entries.contains(group.line().entry()))
                         .toList();
-        var rare = rare();
+        var rare = rareWarnings();
         var kept =
                 all.stream()
                         .sorted(
@@ -103,10 +105,10 @@ final class WarningSummary {
                                         .reversed()
                                         .thenComparing(group -> !rare.contains(group.line()))
                                         .thenComparingLong(this::distance))
-                        .limit(SHOWN)
+                        .limit(MAX_SHOWN)
                         .map(group -> group.line().withSimilar(group.count() - 1))
                         .sorted(Comparator.comparingInt(Line::entry))
                         .toList();
-        return new Lines(kept, all.size() - kept.size() + ungrouped);
+        return new Lines(kept, all.size() - kept.size() + ungroupedCount);
     }
 }

@@ -23,7 +23,7 @@ final class WriteTrail {
 
     static final String TITLE = "Requests and transactions";
 
-    private static final int SHOWN = 40;
+    private static final int MAX_SHOWN = 40;
 
     private final ProgramRun run;
     private final List<String> ids;
@@ -35,12 +35,13 @@ final class WriteTrail {
         writes =
                 run.calls().stream()
                         .filter(it ->
-                                anomaly.calls().contains(it.begin()) && it.written().isPresent())
+                                anomaly.calls().contains(it.begin())
+                                        && it.writtenValue().isPresent())
                         .toList();
         ids =
                 Stream.concat(
                                 anomaly.values().stream(),
-                                writes.stream().flatMap(it -> it.written().stream()))
+                                writes.stream().flatMap(it -> it.writtenValue().stream()))
                         .distinct()
                         .toList();
     }
@@ -48,44 +49,53 @@ final class WriteTrail {
     /// In order of time; empty unless the clients are declared.
     static Optional<Lines> of(Anomaly anomaly, ProgramRun run) {
         var trail = new WriteTrail(anomaly, run);
-        trail.writes.forEach(trail::addSent);
+        trail.writes.forEach(trail::addAttemptStarts);
         var transactions =
                 run.history().requests().transactions().stream()
                         .filter(it -> it.statements().stream().anyMatch(trail::mentionsId))
                         .toList();
         transactions.forEach(it -> trail.add(it, sender(it, transactions)));
-        trail.writes.forEach(trail::addEnded);
+        trail.writes.forEach(trail::addAttemptOutcomes);
         var shown =
-                trail.lines.stream().sorted(Comparator.comparing(Line::time)).limit(SHOWN).toList();
+                trail.lines.stream()
+                        .sorted(Comparator.comparing(Line::time))
+                        .limit(MAX_SHOWN)
+                        .toList();
         return Optional.of(new Lines(shown, trail.lines.size() - shown.size()))
                 .filter(_ -> !shown.isEmpty());
     }
 
-    private void addSent(ClientCall write) {
+    private void addAttemptStarts(ClientCall write) {
         var attempts = run.history().attempts(write);
         for (int i = 0; i < attempts.size(); i++) {
             var attempt = attempts.get(i);
-            var text = "%s is sent to %s".formatted(name(write, attempts, i), attempt.host());
-            lines.add(new Line(write.begin(), attempt.sent(), write.client(), Excerpts.line(text)));
+            var text =
+                    "%s is sent to %s".formatted(attemptLabel(write, attempts, i), attempt.host());
+            lines.add(
+                    new Line(
+                            write.begin(),
+                            attempt.sent(),
+                            write.client(),
+                            Excerpts.truncateLine(text)));
         }
     }
 
-    private void addEnded(ClientCall write) {
+    private void addAttemptOutcomes(ClientCall write) {
         var attempts = run.history().attempts(write);
         for (int i = 0; i < attempts.size(); i++) {
-            var name = name(write, attempts, i);
+            var name = attemptLabel(write, attempts, i);
             attempts.get(i)
                     .ending()
                     .ifPresent(ending ->
                             add(
                                     ending.time(),
                                     write.client(),
-                                    Excerpts.line(name + ": " + ending.text())));
+                                    Excerpts.truncateLine(name + ": " + ending.text())));
         }
     }
 
-    private static String name(ClientCall write, List<RequestAttempt> attempts, int index) {
-        var id = write.written().orElseThrow();
+    private static String attemptLabel(ClientCall write, List<RequestAttempt> attempts, int index) {
+        var id = write.writtenValue().orElseThrow();
         return attempts.size() == 1
                 ? "the write of " + id
                 : "attempt %s of %s".formatted(index + 1, id);
@@ -138,7 +148,7 @@ final class WriteTrail {
                                                 statement.parameters(),
                                                 statement.returned())
                                         .flatMap(List::stream)
-                                        .anyMatch(it -> Mentions.find(it, id, 0) >= 0)
+                                        .anyMatch(it -> Mentions.indexOfWord(it, id, 0) >= 0)
                                 : statement.returned().equals(List.of(id))
                                         || (statement.parameters().contains(id)
                                                         || statement.returned().contains(id))
@@ -147,19 +157,21 @@ final class WriteTrail {
 
     private boolean isDuringWrite(String id, SimTime time) {
         return writes.stream()
-                .filter(it -> it.written().equals(Optional.of(id)))
+                .filter(it -> it.writtenValue().equals(Optional.of(id)))
                 .anyMatch(it -> !time.isBefore(run.time(it.begin())) && !time.isAfter(run.end(it)));
     }
 
     private String describe(Statement statement) {
         return excerpt(String.join(" ", statement.text().strip().split("\\s+")))
-                + values(" with ", statement.parameters())
+                + formatValues(" with ", statement.parameters())
                 + (statement.isError() ? " → error: " : " → ")
-                + (statement.result().isEmpty() ? "no answer" : Excerpts.line(statement.result()))
-                + values(", returning ", statement.returned());
+                + (statement.result().isEmpty()
+                        ? "no answer"
+                        : Excerpts.truncateLine(statement.result()))
+                + formatValues(", returning ", statement.returned());
     }
 
-    private String values(String introduction, List<String> values) {
+    private String formatValues(String introduction, List<String> values) {
         return values.isEmpty()
                 ? ""
                 : introduction
@@ -167,10 +179,10 @@ final class WriteTrail {
     }
 
     private String excerpt(String text) {
-        return Excerpts.around(
+        return Excerpts.excerptAround(
                 text,
                 ids.stream()
-                        .mapToInt(id -> Mentions.find(text, id, 0))
+                        .mapToInt(id -> Mentions.indexOfWord(text, id, 0))
                         .filter(at -> at >= 0)
                         .min()
                         .orElse(0));

@@ -11,39 +11,39 @@ import java.nio.file.Path;
 public final class Launcher {
 
     /// The system property with the launcher's directory; default: the working directory.
-    public static final String HOME = "faultline.home";
+    public static final String HOME_PROPERTY = "faultline.home";
 
     /// The system property with the launcher's name on the `PATH`, if it is there.
-    public static final String COMMAND = "faultline.command";
+    public static final String COMMAND_PROPERTY = "faultline.command";
 
-    private static final String AT_HOME = "./faultline";
+    private static final String LOCAL_LAUNCHER = "./faultline";
 
     private Launcher() {}
 
     /// Rewrites a command that begins with `./faultline` to work from a directory.
     public static String in(Path folder, String command) throws IOException {
-        var home = System.getProperty(HOME);
-        var name = System.getProperty(COMMAND);
-        if (home == null && name == null || !command.startsWith(AT_HOME + " ")) {
+        var home = System.getProperty(HOME_PROPERTY);
+        var name = System.getProperty(COMMAND_PROPERTY);
+        if (home == null && name == null || !command.startsWith(LOCAL_LAUNCHER + " ")) {
             return command;
         }
         if (name != null) {
-            return name + command.substring(AT_HOME.length());
+            return name + command.substring(LOCAL_LAUNCHER.length());
         }
-        var way = way(folder, Path.of(home)).resolve("faultline").toString();
-        return (way.equals("faultline") ? AT_HOME : ShellWords.quoted(way))
-                + command.substring(AT_HOME.length());
+        var way = relativePath(folder, Path.of(home)).resolve("faultline").toString();
+        return (way.equals("faultline") ? LOCAL_LAUNCHER : ShellWords.quoted(way))
+                + command.substring(LOCAL_LAUNCHER.length());
     }
 
     /// Rewrites the `reproduce: ./faultline …` lines of a text to work from a directory.
-    public static String reproducing(Path folder, String text) throws IOException {
+    public static String rewriteReproduceLines(Path folder, String text) throws IOException {
         var reproduce = "reproduce: ";
-        var command = AT_HOME + " ";
+        var command = LOCAL_LAUNCHER + " ";
         return text.replace(reproduce + command, reproduce + in(folder, command));
     }
 
     /// Returns the path from one directory to another, which is empty if they are the same.
-    public static Path way(Path from, Path to) throws IOException {
+    public static Path relativePath(Path from, Path to) throws IOException {
         var start = from.toRealPath();
         var end = to.toRealPath();
         return start.getRoot().equals(end.getRoot()) ? start.relativize(end) : end;

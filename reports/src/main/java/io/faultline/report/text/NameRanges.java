@@ -16,12 +16,13 @@ public final class NameRanges {
     /// Collapses each sequence of three or more consecutive names.
     ///
     /// @param most the maximum number of names and ranges; `…` replaces the rest
-    public static String of(List<String> names, int most) {
+    public static String abbreviate(List<String> names, int most) {
         var ranges = new ArrayList<String>();
         int first = 0;
         while (first < names.size()) {
             int last = first;
-            while (last + 1 < names.size() && follows(names.get(last), names.get(last + 1))) {
+            while (last + 1 < names.size()
+                    && areConsecutive(names.get(last), names.get(last + 1))) {
                 last++;
             }
             if (last - first >= 2) {
@@ -36,7 +37,7 @@ public final class NameRanges {
                 : String.join(" ", ranges.subList(0, most)) + " …";
     }
 
-    private static boolean follows(String name, String next) {
+    private static boolean areConsecutive(String name, String next) {
         Matcher one = NUMBERED.matcher(name);
         Matcher other = NUMBERED.matcher(next);
         return one.matches()

@@ -13,7 +13,7 @@ public final class Printable {
 
     /// The text on one line, without colours, and with every other control character but the tab
     /// written as a Java escape.
-    public static String of(String text) {
+    public static String sanitize(String text) {
         if (isPrintable(text)) {
             return text;
         }

@@ -18,39 +18,39 @@ import java.util.regex.Pattern;
 public final class SentenceTemplate {
 
     /// Longer lists of shards are abbreviated to ranges.
-    private static final int MOST_NAMES = 12;
+    private static final int MAX_LISTED_NAMES = 12;
 
     /// `{value}`, `{value noun}`, `{value #}`, `[value?first:second]` or `[value=1?first:second]`.
-    private static final Pattern PIECE =
+    private static final Pattern PLACEHOLDER =
             Pattern.compile(
                     "\\{(?<value>\\w+)( (?<noun>[\\w#]+))?}"
                         + "|\\[(?<asked>\\w+)(?<one>=1)?\\?(?<first>[^:\\]]*):?(?<second>[^\\]]*)]");
 
-    private static final ClassValue<Optional<SentenceTemplate>> WORDINGS =
+    private static final ClassValue<Optional<SentenceTemplate>> TEMPLATE_CACHE =
             new ClassValue<>() {
                 @Override
                 protected Optional<SentenceTemplate> computeValue(Class<?> kind) {
                     return Optional.ofNullable(kind.getAnnotation(Sentence.class))
-                            .map(it -> new SentenceTemplate(it, text(kind, it.value())));
+                            .map(it -> new SentenceTemplate(it, parse(kind, it.value())));
                 }
             };
 
     private final Sentence sentence;
-    private final Text text;
+    private final Text parse;
 
     /// Writes a piece of a sentence about an observation.
     private interface Text {
         void write(Object observation, StringBuilder to);
     }
 
-    private SentenceTemplate(Sentence sentence, Text text) {
+    private SentenceTemplate(Sentence sentence, Text parse) {
         this.sentence = sentence;
-        this.text = text;
+        this.parse = parse;
     }
 
     /// The template of an observation type; empty if it has none.
     public static Optional<SentenceTemplate> of(Class<?> kind) {
-        return WORDINGS.get(kind);
+        return TEMPLATE_CACHE.get(kind);
     }
 
     public Sentence.Topic topic() {
@@ -64,48 +64,49 @@ public final class SentenceTemplate {
 
     public String write(Object observation) {
         var written = new StringBuilder();
-        text.write(observation, written);
+        parse.write(observation, written);
         return written.toString();
     }
 
-    private static Text text(Class<?> kind, String sentence) {
+    private static Text parse(Class<?> kind, String sentence) {
         var pieces = new ArrayList<Text>();
-        var piece = PIECE.matcher(sentence);
+        var piece = PLACEHOLDER.matcher(sentence);
         int end = 0;
         while (piece.find()) {
-            pieces.add(letters(sentence.substring(end, piece.start())));
+            pieces.add(literal(sentence.substring(end, piece.start())));
             pieces.add(
                     piece.group("value") == null
                             ? choice(
                                     value(kind, piece.group("asked")),
                                     piece.group("one") != null,
-                                    text(kind, piece.group("first")),
-                                    text(kind, piece.group("second")))
+                                    parse(kind, piece.group("first")),
+                                    parse(kind, piece.group("second")))
                             : component(value(kind, piece.group("value")), piece.group("noun")));
             end = piece.end();
         }
-        pieces.add(letters(sentence.substring(end)));
+        pieces.add(literal(sentence.substring(end)));
         return (observation, to) -> pieces.forEach(it -> it.write(observation, to));
     }
 
-    private static Text letters(String letters) {
+    private static Text literal(String letters) {
         return (_, to) -> to.append(letters);
     }
 
     private static Text component(Function<Object, Object> value, String noun) {
         return noun == null
-                ? (observation, to) -> to.append(words(value.apply(observation)))
-                : (observation, to) -> to.append(count(size(value.apply(observation)), noun));
+                ? (observation, to) -> to.append(formatValue(value.apply(observation)))
+                : (observation, to) ->
+                        to.append(formatCount(magnitude(value.apply(observation)), noun));
     }
 
-    private static String count(long number, String noun) {
+    private static String formatCount(long number, String noun) {
         return noun.equals("#") ? Quantity.count(number) : Quantity.count(number, noun);
     }
 
     private static Text choice(
             Function<Object, Object> value, boolean ifOne, Text first, Text second) {
         return (observation, to) -> {
-            long size = size(value.apply(observation));
+            long size = magnitude(value.apply(observation));
             ((ifOne ? size == 1 : size != 0) ? first : second).write(observation, to);
         };
     }
@@ -133,12 +134,12 @@ public final class SentenceTemplate {
         }
     }
 
-    private static String words(Object value) {
+    private static String formatValue(Object value) {
         return switch (value) {
             case Enum<?> constant -> Kind.name(constant).replace('-', ' ');
             case Duration span -> Quantity.time(span.toNanos());
             case List<?> list
-                    when list.size() > MOST_NAMES && list.getFirst() instanceof PartitionId ->
+                    when list.size() > MAX_LISTED_NAMES && list.getFirst() instanceof PartitionId ->
                     Ranks.inWords(list.stream().map(PartitionId.class::cast).toList());
             case List<?> list -> list.stream().map(Object::toString).collect(joining(" "));
             default -> value.toString();
@@ -146,7 +147,7 @@ public final class SentenceTemplate {
     }
 
     /// The magnitude of a value, for plurals and conditions.
-    private static long size(Object value) {
+    private static long magnitude(Object value) {
         return switch (value) {
             case Boolean isSo -> isSo ? 1 : 0;
             case Number number -> number.longValue();

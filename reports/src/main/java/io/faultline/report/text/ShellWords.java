@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 /// Quotes, joins and splits command-line arguments by the rules of a POSIX shell.
 public final class ShellWords {
 
-    private static final String PLAIN = "[A-Za-z0-9_./=:,%+-]+";
+    private static final String SAFE_WORD_REGEX = "[A-Za-z0-9_./=:,%+-]+";
 
     private ShellWords() {}
 
     /// Quotes an argument if necessary, so that a shell reads it back unchanged.
     public static String quoted(String word) {
-        return word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches(SAFE_WORD_REGEX) ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// A command that a shell splits into these words.
@@ -22,7 +22,7 @@ public final class ShellWords {
     }
 
     /// Splits a command that [#joined] produced. Handles single quotes and backslashes only.
-    public static List<String> of(String command) {
+    public static List<String> split(String command) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();
         boolean inWord = false;

@@ -19,12 +19,13 @@ import java.util.stream.Stream;
 public record Assertion(AssertionType demand, String message) {
 
     /// Represents the SDK's `setup_complete` signal, which means that faults may begin.
-    public static final Assertion SETUP = new Assertion(AssertionType.REACHABLE, "setup complete");
+    public static final Assertion SETUP_COMPLETE =
+            new Assertion(AssertionType.REACHABLE, "setup complete");
 
     /// The prefix of every line that the SDK writes.
-    private static final Pattern BEGIN = Pattern.compile("\\{ *\"antithesis_");
+    private static final Pattern LINE_PREFIX = Pattern.compile("\\{ *\"antithesis_");
 
-    private static final String ASSERTION = "antithesis_assert";
+    private static final String ASSERTION_KEY = "antithesis_assert";
     private static final String SETUP_KEY = "antithesis_setup";
 
     /// A program has reached an assertion.
@@ -40,8 +41,8 @@ public record Assertion(AssertionType demand, String message) {
     }
 
     /// Whether a line is one that the SDK writes.
-    public static boolean isOne(String line) {
-        return line.startsWith("{") && BEGIN.matcher(line).lookingAt();
+    public static boolean isSdkLine(String line) {
+        return line.startsWith("{") && LINE_PREFIX.matcher(line).lookingAt();
     }
 
     /// Parses a line that the [Antithesis SDK](https://antithesis.com/docs/using_antithesis/sdk/)
@@ -52,26 +53,30 @@ public record Assertion(AssertionType demand, String message) {
         return Message.in(line)
                 .flatMap(message ->
                         switch (message.key) {
-                            case ASSERTION ->
+                            case ASSERTION_KEY ->
                                     message.assertion()
-                                            .filter(_ -> message.is("hit"))
-                                            .map(it -> new Reached(it, message.is("condition")));
-                            case SETUP_KEY -> Optional.of(new Reached(SETUP, true));
+                                            .filter(_ -> message.isFlagSet("hit"))
+                                            .map(it ->
+                                                    new Reached(
+                                                            it, message.isFlagSet("condition")));
+                            case SETUP_KEY -> Optional.of(new Reached(SETUP_COMPLETE, true));
                             default -> Optional.empty();
                         });
     }
 
     /// The assertion that a line names, whether it reports an evaluation or only declares it.
-    static Optional<Assertion> namedIn(String line) {
-        return Message.in(line).filter(it -> ASSERTION.equals(it.key)).flatMap(Message::assertion);
+    static Optional<Assertion> parseAssertion(String line) {
+        return Message.in(line)
+                .filter(it -> ASSERTION_KEY.equals(it.key))
+                .flatMap(Message::assertion);
     }
 
     /// Whether a line is meant to report an assertion, but lacks what is needed to check it.
     static boolean isMalformed(String line) {
-        return line.contains('"' + ASSERTION + '"')
+        return line.contains('"' + ASSERTION_KEY + '"')
                 && Message.in(line)
                         .filter(it ->
-                                !ASSERTION.equals(it.key)
+                                !ASSERTION_KEY.equals(it.key)
                                         || it.assertion().isPresent() && it.hasFlags())
                         .isEmpty();
     }
@@ -80,7 +85,7 @@ public record Assertion(AssertionType demand, String message) {
     private record Message(String key, Map<String, String> values) {
 
         static Optional<Message> in(String line) {
-            if (!isOne(line)) {
+            if (!isSdkLine(line)) {
                 return Optional.empty();
             }
             try (var json = Json.parser(line.getBytes(StandardCharsets.UTF_8))) {
@@ -88,26 +93,26 @@ public record Assertion(AssertionType demand, String message) {
                 json.nextToken();
                 var key = json.currentName();
                 json.nextToken();
-                return Optional.of(new Message(key, Assertion.values(json)));
+                return Optional.of(new Message(key, readScalarFields(json)));
             } catch (JacksonException e) {
                 return Optional.empty(); // A program may print what it likes.
             }
         }
 
-        boolean is(String flag) {
+        boolean isFlagSet(String flag) {
             return "true".equals(values.get(flag));
         }
 
         boolean hasFlags() {
             return Stream.of("hit", "condition")
-                    .allMatch(it -> is(it) || "false".equals(values.get(it)));
+                    .allMatch(it -> isFlagSet(it) || "false".equals(values.get(it)));
         }
 
         Optional<Assertion> assertion() {
             return AssertionType.named(values.getOrDefault("display_type", ""))
                     .or(() ->
                             AssertionType.of(
-                                    values.getOrDefault("assert_type", ""), is("must_hit")))
+                                    values.getOrDefault("assert_type", ""), isFlagSet("must_hit")))
                     .map(type ->
                             new Assertion(
                                     type,
@@ -116,7 +121,7 @@ public record Assertion(AssertionType demand, String message) {
     }
 
     /// Reads the scalar fields of a JSON object.
-    private static Map<String, String> values(JsonParser json) {
+    private static Map<String, String> readScalarFields(JsonParser json) {
         var values = new HashMap<String, String>();
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {
             var name = json.currentName();
@@ -132,6 +137,6 @@ public record Assertion(AssertionType demand, String message) {
     /// As in `always "the balance is positive"`.
     @Override
     public String toString() {
-        return demand + " \"" + Printable.of(message) + '"';
+        return demand + " \"" + Printable.sanitize(message) + '"';
     }
 }

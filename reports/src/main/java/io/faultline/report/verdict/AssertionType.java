@@ -17,10 +17,10 @@ public enum AssertionType {
     /// Must not be reached.
     UNREACHABLE("unreachable");
 
-    private final String word;
+    private final String displayName;
 
-    AssertionType(String word) {
-        this.word = word;
+    AssertionType(String displayName) {
+        this.displayName = displayName;
     }
 
     /// Looks up a type by its name in the SDK, such as `AlwaysOrUnreachable`.
@@ -46,12 +46,12 @@ public enum AssertionType {
     }
 
     /// Whether a single false evaluation is a violation.
-    boolean holdsEachTime() {
+    boolean mustAlwaysHold() {
         return this != SOMETIMES;
     }
 
     @Override
     public String toString() {
-        return word;
+        return displayName;
     }
 }

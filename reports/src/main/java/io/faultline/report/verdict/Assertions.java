@@ -20,13 +20,13 @@ import java.util.stream.StreamSupport;
 /// the trace. A failed assertion is a violation; one that must be reached but was not is
 /// inconclusive.
 ///
-/// @param known the assertions found in the code, whether or not they are reached
-/// @param unnamed the calls in the code whose message is computed at run time
-public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
+/// @param knownAssertions the assertions found in the code, whether or not they are reached
+/// @param unnamedCalls the calls in the code whose message is computed at run time
+public record Assertions(List<Assertion> knownAssertions, List<Unnamed> unnamedCalls) {
 
     public Assertions {
-        known = List.copyOf(known);
-        unnamed = List.copyOf(unnamed);
+        knownAssertions = List.copyOf(knownAssertions);
+        unnamedCalls = List.copyOf(unnamedCalls);
     }
 
     /// A call whose message is not a constant.
@@ -41,19 +41,19 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
 
     /// The first true and the first false evaluation of an assertion.
     private static final class Record {
-        private Trace.Entry held;
-        private Trace.Entry failed;
+        private Trace.Entry firstTrue;
+        private Trace.Entry firstFalse;
 
         void add(Trace.Entry entry, boolean condition) {
             if (condition) {
-                held = held == null ? entry : held;
+                firstTrue = firstTrue == null ? entry : firstTrue;
             } else {
-                failed = failed == null ? entry : failed;
+                firstFalse = firstFalse == null ? entry : firstFalse;
             }
         }
 
         boolean satisfies(AssertionType demand) {
-            return held != null || failed != null && demand.holdsEachTime();
+            return firstTrue != null || firstFalse != null && demand.mustAlwaysHold();
         }
     }
 
@@ -61,9 +61,11 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
     public List<Judgement> judge(Trace trace) {
         var records = records(trace);
         var judgements = new ArrayList<Judgement>();
-        records.entrySet().stream().flatMap(it -> complaint(it).stream()).forEach(judgements::add);
+        records.entrySet().stream()
+                .flatMap(it -> failureJudgement(it).stream())
+                .forEach(judgements::add);
         int holding = records.size() - judgements.size();
-        for (var call : unnamed) {
+        for (var call : unnamedCalls) {
             if (call.demand.mustBeReached() && !mayBeReached(call, records)) {
                 judgements.add(
                         new Judgement(
@@ -74,7 +76,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                         + " constant"));
             }
         }
-        malformed(trace).ifPresent(judgements::add);
+        malformedLineJudgement(trace).ifPresent(judgements::add);
         if (holding > 0) {
             judgements.add(
                     new Judgement(
@@ -96,7 +98,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                 coverage.put(assertion.toString(), record.satisfies(assertion.demand()));
             }
         });
-        unnamed.stream()
+        unnamedCalls.stream()
                 .filter(call -> call.demand.mustBeReached())
                 .forEach(call -> coverage.put(call.toString(), mayBeReached(call, records)));
         return coverage;
@@ -106,17 +108,17 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
     /// only if there are at least as many messages of their kind that the code does not contain.
     private boolean mayBeReached(Unnamed call, Map<Assertion, Record> records) {
         return records.keySet().stream()
-                        .filter(it -> it.demand() == call.demand && !known.contains(it))
+                        .filter(it -> it.demand() == call.demand && !knownAssertions.contains(it))
                         .count()
-                >= unnamed.stream().filter(it -> it.demand == call.demand).count();
+                >= unnamedCalls.stream().filter(it -> it.demand == call.demand).count();
     }
 
     private Map<Assertion, Record> records(Trace trace) {
         var records = new LinkedHashMap<Assertion, Record>();
-        known.forEach(assertion -> records.put(assertion, new Record()));
+        knownAssertions.forEach(assertion -> records.put(assertion, new Record()));
         for (var entry : trace.only(AntithesisOutput.class, Printed.class)) {
             var line = ((TextLine) entry.what()).line();
-            Assertion.namedIn(line)
+            Assertion.parseAssertion(line)
                     .ifPresent(declared -> records.computeIfAbsent(declared, _ -> new Record()));
             Assertion.in(line)
                     .ifPresent(reached ->
@@ -126,11 +128,11 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         return records;
     }
 
-    private static Optional<Judgement> complaint(Map.Entry<Assertion, Record> assertion) {
+    private static Optional<Judgement> failureJudgement(Map.Entry<Assertion, Record> assertion) {
         var demand = assertion.getKey().demand();
         var record = assertion.getValue();
-        if (record.failed != null && demand.holdsEachTime()) {
-            var entry = record.failed;
+        if (record.firstFalse != null && demand.mustAlwaysHold()) {
+            var entry = record.firstFalse;
             return Optional.of(
                     new Judgement(
                                     CheckKind.ASSERTION.of(assertion.getKey().toString()),
@@ -146,13 +148,13 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                     OptionalInt.of(entry.index()))
                             .about(List.of(entry.actor())));
         }
-        return record.held == null && demand.mustBeReached()
+        return record.firstTrue == null && demand.mustBeReached()
                 ? Optional.of(
                         new Judgement(
                                 CheckKind.ASSERTION.of(assertion.getKey().toString()),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
-                                record.failed == null
+                                record.firstFalse == null
                                         ? "no program reached the assertion, so the run did not"
                                                 + " test it"
                                         : "the condition was false every time"))
@@ -160,12 +162,12 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
     }
 
     /// A line that cannot be read may have reported a failure.
-    private static Optional<Judgement> malformed(Trace trace) {
+    private static Optional<Judgement> malformedLineJudgement(Trace trace) {
         return StreamSupport.stream(
                         trace.only(AntithesisOutput.class, Printed.class).spliterator(), false)
                 .filter(entry -> {
                     var line = ((TextLine) entry.what()).line();
-                    return (entry.what() instanceof AntithesisOutput || Assertion.isOne(line))
+                    return (entry.what() instanceof AntithesisOutput || Assertion.isSdkLine(line))
                             && Assertion.isMalformed(line);
                 })
                 .findFirst()

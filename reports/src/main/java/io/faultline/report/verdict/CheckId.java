@@ -10,6 +10,6 @@ public record CheckId(CheckKind kind, String key) {
 
     /// The name in summaries and stored results, such as `never quorum-lost`.
     public String name() {
-        return Printable.of(kind.name(key));
+        return Printable.sanitize(kind.name(key));
     }
 }

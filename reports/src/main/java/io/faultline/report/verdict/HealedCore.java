@@ -78,7 +78,7 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
                 .then((at, it) -> {
                     down.put(it.partition(), at);
                     var before = outages.computeIfAbsent(it.partition(), _ -> new ArrayList<>());
-                    InjectionId.behind(at, trace).ifPresent(before::add);
+                    InjectionId.rootCauseOf(at, trace).ifPresent(before::add);
                 });
         course.on(StatusChanged.class)
                 .then((_, it) -> {
@@ -120,7 +120,7 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
             Trace.Entry down,
             PartitionId partition,
             SortedMap<InjectionId, FaultInjected> striking) {
-        var cause = InjectionId.behind(down, trace).filter(striking::containsKey);
+        var cause = InjectionId.rootCauseOf(down, trace).filter(striking::containsKey);
         if (cause.isPresent()) {
             return cause.get().fault();
         }

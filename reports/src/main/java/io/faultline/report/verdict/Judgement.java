@@ -40,7 +40,7 @@ public record Judgement(
 
     public Judgement {
         hosts = Set.copyOf(hosts); // looked up, never iterated
-        finding = Printable.of(finding);
+        finding = Printable.sanitize(finding);
         boolean isAboutTheRun = concern == Concern.COVERAGE || concern == Concern.COMPLETION;
         if (isAboutTheRun && answer == Answer.VIOLATED) {
             throw new IllegalArgumentException(

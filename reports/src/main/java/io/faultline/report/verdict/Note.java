@@ -10,10 +10,10 @@ public record Note(String topic, String text) {
 
     /// The topic of a note that a substitute server ran although the scenario did not ask for one.
     /// Summaries show it first.
-    public static final String FALLBACK = "fallback";
+    public static final String FALLBACK_TOPIC = "fallback";
 
     public Note {
-        topic = Printable.of(topic);
-        text = Printable.of(text);
+        topic = Printable.sanitize(topic);
+        text = Printable.sanitize(text);
     }
 }

@@ -185,14 +185,14 @@ public record Threshold(
         var finding =
                 "measured %s; the likely range is %s to %s"
                         .formatted(
-                                Quantity.rate(rate.aDay()),
-                                Quantity.rate(rate.leastADay()).replace(" per day", ""),
-                                Quantity.rate(rate.mostADay()).replace(" per day", ""));
-        if (rate.leastADay() <= bound && bound <= rate.mostADay()) {
+                                Quantity.rate(rate.perDay()),
+                                Quantity.rate(rate.lowerBoundPerDay()).replace(" per day", ""),
+                                Quantity.rate(rate.upperBoundPerDay()).replace(" per day", ""));
+        if (rate.lowerBoundPerDay() <= bound && bound <= rate.upperBoundPerDay()) {
             return judgement(Answer.INCONCLUSIVE, finding + "; a longer run would narrow it");
         }
         return judgement(
-                comparison.holds(rate.aDay(), bound) ? Answer.HELD : Answer.VIOLATED, finding);
+                comparison.holds(rate.perDay(), bound) ? Answer.HELD : Answer.VIOLATED, finding);
     }
 
     private String written(double value, Measurement measurement) {

@@ -48,12 +48,12 @@ class ClusterMapTest {
         assertThat(map.spots())
                 .extracting(ClusterMap.Spot::name)
                 .containsExactly("coordinator", "n0", "n1", "n2");
-        assertThat(look(map, 2, 500)).isEqualTo("up");
-        assertThat(look(map, 2, 1000)).isEqualTo("crashed");
-        assertThat(look(map, 2, 2500)).isEqualTo("crashed\nsuspected");
-        assertThat(look(map, 2, 3000)).isEqualTo("up\nsuspected");
+        assertThat(stateTextAt(map, 2, 500)).isEqualTo("up");
+        assertThat(stateTextAt(map, 2, 1000)).isEqualTo("crashed");
+        assertThat(stateTextAt(map, 2, 2500)).isEqualTo("crashed\nsuspected");
+        assertThat(stateTextAt(map, 2, 3000)).isEqualTo("up\nsuspected");
         assertThat(map.worstMoment()).contains(time(2000));
-        assertThat(ClusterMap.at(time(3000), map.spots().get(2).looks()).tone())
+        assertThat(ClusterMap.valueAt(time(3000), map.spots().get(2).stateChanges()).tone())
                 .isEqualTo(Tone.DOUBTED);
     }
 
@@ -68,10 +68,11 @@ class ClusterMapTest {
                 .at(2000, new BucketTaken(2, P1, 2, Duration.ZERO));
 
         var map = map(List.of());
-        assertThat(look(map, 1, 0)).isEqualTo("up\nserves buckets 0–3");
-        assertThat(look(map, 2, 0)).isEqualTo("up\nreplicates buckets 0–3");
-        assertThat(look(map, 1, 1000)).isEqualTo("crashed");
-        assertThat(look(map, 2, 2000)).isEqualTo("up\nserves bucket 2\nreplicates buckets 0–3");
+        assertThat(stateTextAt(map, 1, 0)).isEqualTo("up\nserves buckets 0–3");
+        assertThat(stateTextAt(map, 2, 0)).isEqualTo("up\nreplicates buckets 0–3");
+        assertThat(stateTextAt(map, 1, 1000)).isEqualTo("crashed");
+        assertThat(stateTextAt(map, 2, 2000))
+                .isEqualTo("up\nserves bucket 2\nreplicates buckets 0–3");
     }
 
     @Test
@@ -82,10 +83,10 @@ class ClusterMapTest {
 
         var map = map(List.of());
         assertThat(map.spots()).hasSize(3);
-        assertThat(ClusterMap.at(time(0), map.controllers())).isEqualTo("none");
-        assertThat(ClusterMap.at(time(1500), map.controllers())).isEqualTo("n2 in term 1");
-        assertThat(look(map, 2, 1200)).isEqualTo("up\nstale leader in term 1");
-        assertThat(look(map, 2, 1500)).isEqualTo("up\n★ leader in term 1");
+        assertThat(ClusterMap.valueAt(time(0), map.controllers())).isEqualTo("none");
+        assertThat(ClusterMap.valueAt(time(1500), map.controllers())).isEqualTo("n2 in term 1");
+        assertThat(stateTextAt(map, 2, 1200)).isEqualTo("up\nstale leader in term 1");
+        assertThat(stateTextAt(map, 2, 1500)).isEqualTo("up\n★ leader in term 1");
     }
 
     @Test
@@ -93,9 +94,9 @@ class ClusterMapTest {
         trace.place(1).at(1000, new NodeCrashed(Topology.COORDINATOR));
 
         var map = map(List.of());
-        assertThat(ClusterMap.at(time(0), map.controllers())).isEqualTo("coordinator");
-        assertThat(ClusterMap.at(time(1000), map.controllers())).startsWith("none (");
-        assertThat(look(map, 0, 1000)).isEqualTo("crashed");
+        assertThat(ClusterMap.valueAt(time(0), map.controllers())).isEqualTo("coordinator");
+        assertThat(ClusterMap.valueAt(time(1000), map.controllers())).startsWith("none (");
+        assertThat(stateTextAt(map, 0, 1000)).isEqualTo("crashed");
     }
 
     @Test
@@ -113,12 +114,12 @@ class ClusterMapTest {
                                         List.of(new Way(0, 1), new Way(1, 0))),
                                 new NetworkPartitionState(
                                         time(2000), List.of(one, others), List.of(new Way(1, 0)))));
-        assertThat(ClusterMap.at(time(999), map.cuts()).sentence()).isEqualTo("connected");
-        assertThat(ClusterMap.at(time(1000), map.cuts()).sentence())
+        assertThat(ClusterMap.valueAt(time(999), map.cuts()).sentence()).isEqualTo("connected");
+        assertThat(ClusterMap.valueAt(time(1000), map.cuts()).sentence())
                 .isEqualTo("split, A ✕ B (A: n0; B: n1 n2)");
-        assertThat(ClusterMap.at(time(1000), map.cuts()).sides())
+        assertThat(ClusterMap.valueAt(time(1000), map.cuts()).sides())
                 .containsExactly("", "A", "B", "B");
-        assertThat(ClusterMap.at(time(2000), map.cuts()).sentence())
+        assertThat(ClusterMap.valueAt(time(2000), map.cuts()).sentence())
                 .startsWith("split, B cannot reach A");
     }
 
@@ -129,12 +130,12 @@ class ClusterMapTest {
         var map = map(List.of());
         assertThat(map.spots()).hasSize(21);
         assertThat(map.spots().get(1).name()).isEqualTo("n0–n49");
-        assertThat(look(map, 1, 0)).isEqualTo("up");
-        assertThat(look(map, 1, 1000)).isEqualTo("49 of 50 up\npaused: P7");
+        assertThat(stateTextAt(map, 1, 0)).isEqualTo("up");
+        assertThat(stateTextAt(map, 1, 1000)).isEqualTo("49 of 50 up\npaused: P7");
     }
 
-    private static String look(ClusterMap map, int spot, double millis) {
-        return ClusterMap.at(time(millis), map.spots().get(spot).looks()).text();
+    private static String stateTextAt(ClusterMap map, int spot, double millis) {
+        return ClusterMap.valueAt(time(millis), map.spots().get(spot).stateChanges()).text();
     }
 
     private ClusterMap map(List<NetworkPartitionState> splits) {

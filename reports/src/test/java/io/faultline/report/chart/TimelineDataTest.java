@@ -42,7 +42,7 @@ class TimelineDataTest {
     void theSameRunGivesTheSameData() {
         trace.place(3).at(1000, new PartitionDown(P1, DownCause.CRASHED));
 
-        assertThat(TimelineData.data(result())).isEqualTo(TimelineData.data(result()));
+        assertThat(TimelineData.toJson(result())).isEqualTo(TimelineData.toJson(result()));
     }
 
     @Test
@@ -60,7 +60,7 @@ class TimelineDataTest {
     void markupInTheDataIsEscaped() {
         trace.place(1).chain(new Moment(1000, fault("</script><!--", P0)));
 
-        assertThat(TimelineData.data(result())).doesNotContain("<").contains("\\u003c/script>");
+        assertThat(TimelineData.toJson(result())).doesNotContain("<").contains("\\u003c/script>");
         assertThat(lane("</script><!--").path("bars")).isNotEmpty();
     }
 
@@ -170,7 +170,7 @@ class TimelineDataTest {
     }
 
     private JsonNode data() {
-        return JsonMapper.shared().readTree(TimelineData.data(result()));
+        return JsonMapper.shared().readTree(TimelineData.toJson(result()));
     }
 
     private Result result() {

@@ -1,6 +1,6 @@
 package io.faultline.report.course;
 
-import static io.faultline.report.diagnosis.Reigns.n;
+import static io.faultline.report.diagnosis.Reigns.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,30 +26,42 @@ class LeadersTest {
 
     @Test
     void theLeaderIsTheMemberThatAMajorityFollows() {
-        var both = Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).elects(200, 2, 2, 3, 4);
-        assertThat(of(both).leader()).contains(new Lead(n(2), 2));
-        assertThat(of(both).leads()).containsExactly(new Lead(n(0), 1), new Lead(n(2), 2));
-        assertThat(of(both).isFollowed(new Lead(n(0), 1))).isTrue();
-        assertThat(of(both.elects(300, 3, 1)).isFollowed(new Lead(n(0), 1))).isFalse();
+        var both = Reigns.of(5).winsElection(100, 1, 0, 1, 2, 3, 4).winsElection(200, 2, 2, 3, 4);
+        assertThat(of(both).leader()).contains(new Lead(node(2), 2));
+        assertThat(of(both).claimedLeaderships())
+                .containsExactly(new Lead(node(0), 1), new Lead(node(2), 2));
+        assertThat(of(both).isFollowed(new Lead(node(0), 1))).isTrue();
+        assertThat(of(both.winsElection(300, 3, 1)).isFollowed(new Lead(node(0), 1))).isFalse();
     }
 
     @Test
     void aLeaderLosesItsMajorityWhenFollowersJoinANewElection() {
-        var reigns = Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).fails(200, 2, 1).fails(220, 3, 2);
+        var reigns =
+                Reigns.of(5)
+                        .winsElection(100, 1, 0, 1, 2, 3, 4)
+                        .losesElection(200, 2, 1)
+                        .losesElection(220, 3, 2);
         assertThat(of(reigns).leader()).isPresent();
-        assertThat(of(reigns.fails(300, 4, 3)).leader()).isEmpty();
+        assertThat(of(reigns.losesElection(300, 4, 3)).leader()).isEmpty();
     }
 
     @Test
     void aMemberThatIsDownOrPausedNeitherLeadsNorFollows() {
-        var paused = Reigns.of(3).elects(100, 1, 0, 1, 2).says(200, 0, new NodePaused(n(0)));
+        var paused =
+                Reigns.of(3)
+                        .winsElection(100, 1, 0, 1, 2)
+                        .observes(200, 0, new NodePaused(node(0)));
         assertThat(of(paused).leader()).isEmpty();
-        assertThat(of(paused.says(300, 0, new NodeResumed(n(0)))).leader()).isPresent();
-        assertThat(of(paused.says(400, 0, new NodeCrashed(n(0)))).leads()).isEmpty();
-        var far = Reigns.of(3).elects(100, 1, 0, 1, 2).says(200, 0, new LeadOutOfReach(n(0)));
+        assertThat(of(paused.observes(300, 0, new NodeResumed(node(0)))).leader()).isPresent();
+        assertThat(of(paused.observes(400, 0, new NodeCrashed(node(0)))).claimedLeaderships())
+                .isEmpty();
+        var far =
+                Reigns.of(3)
+                        .winsElection(100, 1, 0, 1, 2)
+                        .observes(200, 0, new LeadOutOfReach(node(0)));
         assertThat(of(far).leader()).isEmpty();
-        assertThat(of(far.says(300, 0, new LeadInReach(n(0)))).leader()).isPresent();
-        var alone = Reigns.of(3).elects(100, 1, 0, 1);
-        assertThat(of(alone.says(200, 1, new NodeCrashed(n(1)))).leader()).isEmpty();
+        assertThat(of(far.observes(300, 0, new LeadInReach(node(0)))).leader()).isPresent();
+        var alone = Reigns.of(3).winsElection(100, 1, 0, 1);
+        assertThat(of(alone.observes(200, 1, new NodeCrashed(node(1)))).leader()).isEmpty();
     }
 }

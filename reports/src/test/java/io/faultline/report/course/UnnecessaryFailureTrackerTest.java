@@ -36,52 +36,73 @@ import java.util.List;
 /// had helped.
 class UnnecessaryFailureTrackerTest {
 
-    private static final PartitionDown OUT = new PartitionDown(P1, DownCause.PAUSED);
-    private static final FaultHealed OVER = new FaultHealed(0, "pause");
-    private static final PartitionUp BACK = new PartitionUp(P1);
+    private static final PartitionDown SHARD_DOWN = new PartitionDown(P1, DownCause.PAUSED);
+    private static final FaultHealed FAULT_HEALED = new FaultHealed(0, "pause");
+    private static final PartitionUp SHARD_UP = new PartitionUp(P1);
     private static final Observation FAILED = failed(P1, StatusReason.HEARTBEAT_MISS);
 
     @Test
     void aFailureIsUnnecessaryIfTheShardReturnsDuringItsRecovery() {
         var trace =
-                declared().at(400, phase(RecoveryPhase.REDISTRIBUTING)).at(500, OVER, BACK).build();
+                declaredFailedTrace()
+                        .at(400, phase(RecoveryPhase.REDISTRIBUTING))
+                        .at(500, FAULT_HEALED, SHARD_UP)
+                        .build();
 
-        assertThat(unnecessary(trace)).containsExactly(300L);
+        assertThat(unnecessaryFailureMillis(trace)).containsExactly(300L);
     }
 
     @Test
     void aFailureIsUnnecessaryIfTheShardReturnsAfterEscalationOrAFailedAttempt() {
         assertThat(
-                        unnecessary(
-                                declared()
+                        unnecessaryFailureMillis(
+                                declaredFailedTrace()
                                         .at(300, new Escalated(P1, EscalationCause.QUORUM_LOST))
-                                        .at(60_000, OVER, BACK)
+                                        .at(60_000, FAULT_HEALED, SHARD_UP)
                                         .build()))
                 .containsExactly(300L);
-        assertThat(unnecessary(declared().at(400, attempt(false)).at(500, OVER, BACK).build()))
+        assertThat(
+                        unnecessaryFailureMillis(
+                                declaredFailedTrace()
+                                        .at(400, attempt(false))
+                                        .at(500, FAULT_HEALED, SHARD_UP)
+                                        .build()))
                 .containsExactly(300L);
     }
 
     @Test
     void aFailureIsNecessaryIfItsRecoverySucceeds() {
-        assertThat(unnecessary(declared().at(400, attempt(true)).at(500, OVER, BACK).build()))
+        assertThat(
+                        unnecessaryFailureMillis(
+                                declaredFailedTrace()
+                                        .at(400, attempt(true))
+                                        .at(500, FAULT_HEALED, SHARD_UP)
+                                        .build()))
                 .isEmpty();
     }
 
     @Test
     void aFailureIsNecessaryIfAFailedAttemptMovedTheEntitiesToOtherShards() {
-        var moved = declared().at(400, new EntitiesMoved(P1, P2, 1000));
+        var moved = declaredFailedTrace().at(400, new EntitiesMoved(P1, P2, 1000));
 
-        assertThat(unnecessary(moved.at(500, attempt(false)).at(600, OVER, BACK).build()))
+        assertThat(
+                        unnecessaryFailureMillis(
+                                moved.at(500, attempt(false))
+                                        .at(600, FAULT_HEALED, SHARD_UP)
+                                        .build()))
                 .isEmpty();
     }
 
     /// Operations are refused until the attempt is over.
     @Test
     void aFailureIsUnnecessaryIfTheShardReturnsBeforeItsMovedEntitiesAreServed() {
-        var moved = declared().at(400, new EntitiesMoved(P1, P2, 1000));
+        var moved = declaredFailedTrace().at(400, new EntitiesMoved(P1, P2, 1000));
 
-        assertThat(unnecessary(moved.at(500, OVER, BACK).at(600, attempt(true)).build()))
+        assertThat(
+                        unnecessaryFailureMillis(
+                                moved.at(500, FAULT_HEALED, SHARD_UP)
+                                        .at(600, attempt(true))
+                                        .build()))
                 .containsExactly(300L);
     }
 
@@ -91,9 +112,23 @@ class UnnecessaryFailureTrackerTest {
         var neighbour = new PhaseEntered(P2, RecoveryPhase.COMPLETE, 1);
         var operator = new ActionTaken(0, "operator-heal", "");
 
-        assertThat(unnecessary(declared().at(500, neighbour, restarted, BACK).build())).isEmpty();
-        assertThat(unnecessary(declared().at(500, operator, restarted, BACK).build())).isEmpty();
-        assertThat(unnecessary(declared().at(500, neighbour, OVER, restarted, BACK).build()))
+        assertThat(
+                        unnecessaryFailureMillis(
+                                declaredFailedTrace()
+                                        .at(500, neighbour, restarted, SHARD_UP)
+                                        .build()))
+                .isEmpty();
+        assertThat(
+                        unnecessaryFailureMillis(
+                                declaredFailedTrace()
+                                        .at(500, operator, restarted, SHARD_UP)
+                                        .build()))
+                .isEmpty();
+        assertThat(
+                        unnecessaryFailureMillis(
+                                declaredFailedTrace()
+                                        .at(500, neighbour, FAULT_HEALED, restarted, SHARD_UP)
+                                        .build()))
                 .containsExactly(300L);
     }
 
@@ -101,13 +136,13 @@ class UnnecessaryFailureTrackerTest {
     void aSuspicionThatIsWithdrawnIsNoFailure() {
         var trace =
                 new TraceBuilder()
-                        .at(100, OUT)
+                        .at(100, SHARD_DOWN)
                         .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .at(300, trusted(P1))
-                        .at(500, OVER, BACK)
+                        .at(500, FAULT_HEALED, SHARD_UP)
                         .build();
 
-        assertThat(unnecessary(trace)).isEmpty();
+        assertThat(unnecessaryFailureMillis(trace)).isEmpty();
     }
 
     @Test
@@ -116,33 +151,33 @@ class UnnecessaryFailureTrackerTest {
                 new TraceBuilder()
                         .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .at(300, FAILED)
-                        .at(400, OUT)
-                        .at(500, OVER, BACK)
+                        .at(400, SHARD_DOWN)
+                        .at(500, FAULT_HEALED, SHARD_UP)
                         .build();
 
-        assertThat(unnecessary(trace)).isEmpty();
+        assertThat(unnecessaryFailureMillis(trace)).isEmpty();
     }
 
     @Test
     void eachFailureOfAShardIsClassifiedIndependently() {
         var trace =
-                declared()
+                declaredFailedTrace()
                         .at(400, new EntitiesMoved(P1, P2, 1000))
                         .at(500, attempt(false), healed(P1, StatusReason.OPERATOR))
                         .at(600, suspected(P1, StatusReason.HEARTBEAT_MISS), FAILED)
                         .at(700, attempt(false))
-                        .at(800, OVER, BACK)
-                        .at(900, OUT)
-                        .at(1000, OVER, BACK)
+                        .at(800, FAULT_HEALED, SHARD_UP)
+                        .at(900, SHARD_DOWN)
+                        .at(1000, FAULT_HEALED, SHARD_UP)
                         .build();
 
-        assertThat(unnecessary(trace)).containsExactly(600L);
+        assertThat(unnecessaryFailureMillis(trace)).containsExactly(600L);
     }
 
     /// P1 is out, and declared failed at 300 ms.
-    private static TraceBuilder declared() {
+    private static TraceBuilder declaredFailedTrace() {
         return new TraceBuilder()
-                .at(100, OUT)
+                .at(100, SHARD_DOWN)
                 .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
                 .at(300, FAILED);
     }
@@ -156,10 +191,10 @@ class UnnecessaryFailureTrackerTest {
     }
 
     /// When failures were declared that turn out to be unnecessary, in milliseconds.
-    private static List<Long> unnecessary(Trace trace) {
+    private static List<Long> unnecessaryFailureMillis(Trace trace) {
         var course = new Course(trace);
         var found = new ArrayList<Long>();
-        course.comebacks()
+        course.unnecessaryFailures()
                 .onUnnecessary((_, declared) -> found.add(declared.time().nanos() / 1_000_000));
         course.read();
         return found;

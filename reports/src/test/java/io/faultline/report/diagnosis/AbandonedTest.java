@@ -17,7 +17,7 @@ class AbandonedTest {
     private static final Story DOWN =
             Story.of(5).at(1_000, new PartitionDown(p(3), DownCause.CRASHED));
 
-    private static List<Finding> found(Story story, boolean noticed) {
+    private static List<Finding> findings(Story story, boolean noticed) {
         var trace = story.trace();
         var findings = new Abandoned().find(trace, Story.circumstances(trace, noticed));
         assertThat(findings).allMatch(finding -> finding.certificate().verify(trace));
@@ -26,7 +26,7 @@ class AbandonedTest {
 
     @Test
     void aShardThatIsDownAtTheEndWithNothingToDetectItIsAFinding() {
-        var found = found(DOWN, false);
+        var found = findings(DOWN, false);
 
         assertThat(found)
                 .extracting(Finding::inShort)
@@ -38,9 +38,9 @@ class AbandonedTest {
 
     @Test
     void aMonitoredOrRecoveredShardIsNotAbandoned() {
-        assertThat(found(DOWN, true)).isEmpty();
+        assertThat(findings(DOWN, true)).isEmpty();
         assertThat(
-                        found(
+                        findings(
                                 Story.of(5)
                                         .at(1_000, new PartitionDown(p(3), DownCause.CRASHED))
                                         .at(2_000, new PartitionUp(p(3))),
@@ -50,7 +50,7 @@ class AbandonedTest {
 
     @Test
     void aForgedCertificateIsRefused() {
-        var real = (Abandoned.Left) found(DOWN, false).getFirst().certificate();
+        var real = (Abandoned.Left) findings(DOWN, false).getFirst().certificate();
 
         assertThat(new Abandoned.Left(List.of(real.down().getFirst() - 1)).verify(DOWN.trace()))
                 .isFalse();

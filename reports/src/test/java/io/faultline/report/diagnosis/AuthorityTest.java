@@ -98,12 +98,12 @@ class AuthorityTest {
     private static final Frame FRAME =
             new Frame(PHASES, node -> new Location("eu", "z", node.name()));
 
-    private static final Trace BOTH = trace(Set.of("A", "B"));
+    private static final Trace BOTH_CONTROLLERS_TRACE = trace(Set.of("A", "B"));
 
     /// Something that means nothing, in the place of what a controller would have observed.
     private record Silence() implements OwnObservation {}
 
-    private record Step(double millis, String actor, Observation... what) {}
+    private record Step(double millis, String actor, Observation... observations) {}
 
     private static final class Steps {
         final List<Step> steps = new ArrayList<>();
@@ -123,8 +123,8 @@ class AuthorityTest {
         steps.by("B", 0, new MandateTaken("B", 2));
         steps.by("truth", 1_000, new FaultInjected(0, "crash", "", List.of(P3)));
         steps.by("truth", 1_000, new NodeCrashed(N3), new PartitionDown(P3, DownCause.CRASHED));
-        judge("A", 0, steps);
-        judge("B", 130, steps);
+        addControllerSteps("A", 0, steps);
+        addControllerSteps("B", 130, steps);
         steps.by("truth", 6_000, new FaultHealed(0, "crash"), new PartitionUp(P3));
         steps.by("B", 3_060, suspected(P2, StatusReason.HEARTBEAT_MISS));
         steps.by("B", 5_450, trusted(P2));
@@ -142,15 +142,18 @@ class AuthorityTest {
             boolean speaks =
                     step.actor().equals("truth")
                             || speaking.stream().anyMatch(who -> step.actor().endsWith(who));
-            var gaps = Stream.of(step.what()).map(_ -> new Silence()).toArray(Observation[]::new);
-            trace.by(step.actor(), step.millis(), speaks ? step.what() : gaps);
+            var gaps =
+                    Stream.of(step.observations())
+                            .map(_ -> new Silence())
+                            .toArray(Observation[]::new);
+            trace.by(step.actor(), step.millis(), speaks ? step.observations() : gaps);
         }
         return trace.by("truth", 10_000, new Silence()).build();
     }
 
     /// One failure that is right and one that is not, a recovery that succeeds at its second
     /// attempt and one that is put off.
-    private static void judge(String who, double late, Steps steps) {
+    private static void addControllerSteps(String who, double late, Steps steps) {
         steps.by(who, 1_500 + late, suspected(P3, StatusReason.HEARTBEAT_MISS));
         steps.by(who, 2_000 + late, failed(P3, StatusReason.HEARTBEAT_MISS));
         steps.by(who, 2_000 + late, new QuorumJudged(P3, 1, 4, 0, 5), new LockReserved(P3));
@@ -192,7 +195,7 @@ class AuthorityTest {
         steps.by(who, 7_800 + late, new LockReleased(P3), new Resumed(span(1_300)));
     }
 
-    private static Trace alone(String who) {
+    private static Trace singleControllerTrace(String who) {
         return trace(Set.of(who));
     }
 
@@ -201,7 +204,7 @@ class AuthorityTest {
     }
 
     /// Samples have no equality of their own.
-    private static String seen(Measurement measurement) {
+    private static String comparableForm(Measurement measurement) {
         return measurement instanceof Samples samples
                 ? HexFormat.of().formatHex(samples.encode())
                 : measurement.toString();
@@ -214,44 +217,47 @@ class AuthorityTest {
             var by = new Part(metric, Map.of(Tag.BY, who));
 
             assertThat(by.name()).isEqualTo(metric.key() + "{by:" + who + "}");
-            assertThat(seen(by.of(BOTH, FRAME))).isEqualTo(seen(metric.of(alone(who))));
+            assertThat(comparableForm(by.of(BOTH_CONTROLLERS_TRACE, FRAME)))
+                    .isEqualTo(comparableForm(metric.of(singleControllerTrace(who))));
         }
-        assertThat(seen(metric.of(BOTH)))
+        assertThat(comparableForm(metric.of(BOTH_CONTROLLERS_TRACE)))
                 .as("B took the mandate last")
-                .isEqualTo(seen(metric.of(alone("B"))));
+                .isEqualTo(comparableForm(metric.of(singleControllerTrace("B"))));
     }
 
     /// What metrics would find if they read the beliefs of both as those of one.
     @ParameterizedTest
     @MethodSource("metricsOfAuthorities")
     void mixingTheViewsOfControllersWouldChangeAMetric(Metric metric) {
-        var alone = alone("A");
+        var alone = singleControllerTrace("A");
 
-        var mixed = new Course(BOTH);
+        var mixed = new Course(BOTH_CONTROLLERS_TRACE);
         var found = metric.measure(Sieve.all(mixed));
         mixed.read();
 
-        assertThat(seen(found.get())).isNotEqualTo(seen(metric.of(alone)));
+        assertThat(comparableForm(found.get())).isNotEqualTo(comparableForm(metric.of(alone)));
     }
 
     @Test
     void measuringAllMetricsUsesTheViewOfTheActiveController() {
-        var alone = Metric.measure(alone("B"));
+        var alone = Metric.measure(singleControllerTrace("B"));
 
-        Metric.measure(BOTH)
+        Metric.measure(BOTH_CONTROLLERS_TRACE)
                 .forEach((name, found) ->
-                        assertThat(seen(found)).as(name).isEqualTo(seen(alone.get(name))));
+                        assertThat(comparableForm(found))
+                                .as(name)
+                                .isEqualTo(comparableForm(alone.get(name))));
     }
 
-    private static List<Judgement> judged(Trace trace) {
+    private static List<Judgement> evaluate(Trace trace) {
         return Invariant.judgeAll(trace, Story.circumstances(trace).rules());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"A", "B"})
     void invariantsAreCheckedPerControllerAndViolationsNameTheController(String who) {
-        var alone = judged(alone(who));
-        var read = judged(Authority.named(who, BOTH));
+        var alone = evaluate(singleControllerTrace(who));
+        var read = evaluate(Authority.named(who, BOTH_CONTROLLERS_TRACE));
         var view = ", as seen by " + who;
 
         assertThat(read.stream().map(judgement -> judgement.remark().replace(view, "")))
@@ -265,23 +271,23 @@ class AuthorityTest {
     @Test
     void mixedViewsWouldViolateABuiltInInvariantThatHoldsPerController() {
         var law = Invariants.LEGAL_STATUS_TRANSITIONS;
-        var rules = Story.circumstances(BOTH).rules();
+        var rules = Story.circumstances(BOTH_CONTROLLERS_TRACE).rules();
 
-        assertThat(law.check(BOTH, rules)).isNotEmpty();
-        assertThat(judged(BOTH))
+        assertThat(law.check(BOTH_CONTROLLERS_TRACE, rules)).isNotEmpty();
+        assertThat(evaluate(BOTH_CONTROLLERS_TRACE))
                 .filteredOn(judgement -> judgement.name().equals(law.key()))
                 .allMatch(judgement -> judgement.witness().isEmpty());
     }
 
-    private static List<Finding> found(Trace trace) {
+    private static List<Finding> findings(Trace trace) {
         return Diagnosis.of(new History(trace, Story.circumstances(trace)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"A", "B"})
     void findingsArePerControllerAndNameTheController(String who) {
-        var alone = found(alone(who));
-        var read = found(Authority.named(who, BOTH));
+        var alone = findings(singleControllerTrace(who));
+        var read = findings(Authority.named(who, BOTH_CONTROLLERS_TRACE));
 
         assertThat(alone).isNotEmpty();
         assertThat(read).isEqualTo(alone.stream().map(finding -> finding.as(who)).toList());
@@ -291,20 +297,22 @@ class AuthorityTest {
     @ParameterizedTest
     @EnumSource
     void sometimesAndNeverChecksUseTheViewOfTheActiveController(Occurrence occurrence) {
-        var alone = alone("B");
+        var alone = singleControllerTrace("B");
 
-        assertThat(occurrence.sometimes(BOTH)).isEqualTo(occurrence.sometimes(alone));
-        assertThat(occurrence.never(BOTH)).isEqualTo(occurrence.never(alone));
+        assertThat(occurrence.sometimes(BOTH_CONTROLLERS_TRACE))
+                .isEqualTo(occurrence.sometimes(alone));
+        assertThat(occurrence.never(BOTH_CONTROLLERS_TRACE)).isEqualTo(occurrence.never(alone));
     }
 
     @Test
     void goalsAreCheckedInTheViewOfTheActiveController() {
         for (var goal : Goal.all()) {
-            assertThat(judged(goal, BOTH)).isEqualTo(judged(goal, alone("B")));
+            assertThat(evaluate(goal, BOTH_CONTROLLERS_TRACE))
+                    .isEqualTo(evaluate(goal, singleControllerTrace("B")));
         }
     }
 
-    private static Judgement judged(Goal goal, Trace trace) {
+    private static Judgement evaluate(Goal goal, Trace trace) {
         var core = HealedCore.of(trace, true);
         return goal.judge(trace, new Aftermath(core, time(6_000), time(10_000)), time(9_000), "");
     }
@@ -318,8 +326,8 @@ class AuthorityTest {
                 PHASES,
                 trace,
                 List.of(),
-                found(trace),
-                judged(trace),
+                findings(trace),
+                evaluate(trace),
                 "faultline run two-minds",
                 "test");
     }
@@ -336,9 +344,10 @@ class AuthorityTest {
     @ValueSource(strings = {"A", "B"})
     void figuresShowTheViewOfOneController(String who) {
         for (var figure : Figure.all()) {
-            assertThat(numbers(figure, Authority.named(who, BOTH)))
+            assertThat(numbers(figure, Authority.named(who, BOTH_CONTROLLERS_TRACE)))
                     .as(figure.name())
-                    .containsExactlyElementsOf(numbers(figure, alone(who)).toList());
+                    .containsExactlyElementsOf(
+                            numbers(figure, singleControllerTrace(who)).toList());
         }
     }
 
@@ -346,7 +355,7 @@ class AuthorityTest {
     @ValueSource(strings = {"A", "B"})
     void theHtmlReportAndTheSummaryNameTheControllerWhoseViewTheyShow(
             String who, @TempDir Path folder) throws IOException {
-        var result = result(Authority.named(who, BOTH));
+        var result = result(Authority.named(who, BOTH_CONTROLLERS_TRACE));
         assertThat(Figure.all().getFirst().draw(result).svg())
                 .contains(who + " considered the quorum lost")
                 .doesNotContain("the coordinator considered");
@@ -358,7 +367,7 @@ class AuthorityTest {
                 .hasSize(1 + Figure.all().size());
         assertThat(text).contains("98 observations, as seen by " + who + "\n");
         text.setLength(0);
-        new TextSummary(false).print(result(alone(who)), text);
+        new TextSummary(false).print(result(singleControllerTrace(who)), text);
         assertThat(text).doesNotContain("as seen by");
     }
 
@@ -383,7 +392,7 @@ class AuthorityTest {
 
     @Test
     void aTraceWithASingleControllerIsNotFiltered() {
-        var alone = alone("A");
+        var alone = singleControllerTrace("A");
 
         assertThat(Authority.inCharge(alone)).isSameAs(alone);
         assertThat(Authority.shownIn(alone)).isEmpty();

@@ -21,128 +21,128 @@ class ElectionLivelockTest {
     /// From the cut on, n0 and n1 depose each other every 300 ms.
     ///
     /// @param until when the link is whole again
-    private static Reigns seesaw(double until) {
-        var reigns = Reigns.of(3).elects(100, 1, 0, 1, 2);
-        reigns.says(500, 2, new FaultInjected(0, "network-split", "", List.of(p(0))));
+    private static Reigns alternatingLeaders(double until) {
+        var reigns = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
+        reigns.observes(500, 2, new FaultInjected(0, "network-split", "", List.of(p(0))));
         int term = 1;
         for (double now = 600; now < until; now += 300) {
             int winner = term % 2;
             term++;
-            reigns.elects(now, term, winner, 2).stepsDown(now + 2, term - 1, 1 - winner);
+            reigns.winsElection(now, term, winner, 2).stepsDown(now + 2, term - 1, 1 - winner);
         }
         return reigns;
     }
 
-    private static List<Finding> found(Reigns reigns) {
-        var findings = reigns.diagnosed(new ElectionLivelock());
+    private static List<Finding> findings(Reigns reigns) {
+        var findings = reigns.findings(new ElectionLivelock());
         assertThat(findings).allMatch(finding -> finding.certificate().verify(reigns.trace()));
         return findings;
     }
 
     @Test
     void leadersThatDeposeEachOtherForEverAreALivelock() {
-        var found = found(seesaw(Story.END));
+        var found = findings(alternatingLeaders(Story.END));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().isCertain()).isTrue();
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
                         "32 elections in 9.400s produced no stable leader, although a majority was"
                                 + " up");
-        assertThat(seesaw(Story.END).diagnosed(new SplitBrain())).isEmpty();
-        assertThat(seesaw(Story.END).diagnosed(new StaleLeader())).isEmpty();
+        assertThat(alternatingLeaders(Story.END).findings(new SplitBrain())).isEmpty();
+        assertThat(alternatingLeaders(Story.END).findings(new StaleLeader())).isEmpty();
     }
 
     @Test
     void aStableLeaderEndsTheLivelock() {
-        assertThat(found(seesaw(8_000))).isEmpty();
-        assertThat(found(seesaw(600))).isEmpty();
+        assertThat(findings(alternatingLeaders(8_000))).isEmpty();
+        assertThat(findings(alternatingLeaders(600))).isEmpty();
     }
 
     @Test
     void fewElectionsAreOnlySuspicious() {
         var few = Reigns.of(3);
         for (int term = 1; term <= 6; term++) {
-            few.elects(8_500 + 250 * term, term, term % 2, 2);
+            few.winsElection(8_500 + 250 * term, term, term % 2, 2);
         }
-        assertThat(found(few)).singleElement().matches(finding -> !finding.isCertain());
+        assertThat(findings(few)).singleElement().matches(finding -> !finding.isCertain());
     }
 
     @Test
     void electionsThatAllFailAreALivelock() {
         var split = Reigns.of(4);
         for (int term = 1; term < 50; term++) {
-            split.fails(200 * term, term, term % 4);
+            split.losesElection(200 * term, term, term % 4);
         }
-        assertThat(found(split)).singleElement().matches(Finding::isCertain);
+        assertThat(findings(split)).singleElement().matches(Finding::isCertain);
     }
 
     @Test
     void repeatedFailedPreVotesAreALivelockOnlyWithoutALeader() {
         var trials = Reigns.of(3);
         for (int i = 1; i < 50; i++) {
-            trials.says(200 * i, i % 3, new VoteAsked(Reigns.n(i % 3), 1, true));
+            trials.observes(200 * i, i % 3, new VoteAsked(Reigns.node(i % 3), 1, true));
         }
-        assertThat(found(trials)).singleElement().matches(Finding::isCertain);
-        var led = Reigns.of(3).elects(100, 1, 0, 1, 2);
+        assertThat(findings(trials)).singleElement().matches(Finding::isCertain);
+        var led = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
         for (int i = 1; i < 50; i++) {
-            led.says(200 * i, 2, new VoteAsked(Reigns.n(2), 2, true));
+            led.observes(200 * i, 2, new VoteAsked(Reigns.node(2), 2, true));
         }
-        assertThat(found(led)).isEmpty();
+        assertThat(findings(led)).isEmpty();
     }
 
     /// It asks for votes again and again, and the others follow their leader.
     @Test
     void failedElectionsOfOneIsolatedMemberAreNotALivelock() {
-        var reigns = Reigns.of(3).elects(100, 1, 0, 1, 2);
+        var reigns = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
         for (int term = 2; term < 50; term++) {
-            reigns.fails(200 * term, term, 1);
+            reigns.losesElection(200 * term, term, 1);
         }
-        assertThat(found(reigns)).isEmpty();
+        assertThat(findings(reigns)).isEmpty();
     }
 
     /// The leader that the majority has left does not know it.
     @Test
     void anIsolatedLeaderDoesNotEndTheLivelock() {
-        var reigns = Reigns.of(3).elects(100, 1, 0, 1, 2);
+        var reigns = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
         for (int term = 2; term < 50; term++) {
-            reigns.fails(200 * term, term, 1 + term % 2);
+            reigns.losesElection(200 * term, term, 1 + term % 2);
         }
-        assertThat(found(reigns)).singleElement().matches(Finding::isCertain);
+        assertThat(findings(reigns)).singleElement().matches(Finding::isCertain);
     }
 
     @Test
     void whileNoMajorityIsUpElectionsMustFail() {
-        var reigns = Reigns.of(3).says(0, 2, new QuorumGone(1, 2));
+        var reigns = Reigns.of(3).observes(0, 2, new QuorumGone(1, 2));
         for (int term = 1; term < 50; term++) {
-            reigns.fails(200 * term, term, term % 3);
+            reigns.losesElection(200 * term, term, term % 3);
         }
-        assertThat(found(reigns)).isEmpty();
-        assertThat(isSearchedNowhere(reigns.trace())).isTrue();
+        assertThat(findings(reigns)).isEmpty();
+        assertThat(hasEmptySearchScope(reigns.trace())).isTrue();
     }
 
     @Test
     void aRecoveryThatSucceedsIsProgress() {
-        var reigns = seesaw(9_000);
-        reigns.says(9_050, 0, new AttemptFinished(p(1), 1, true, false));
-        reigns.elects(9_300, 100, 0, 2).elects(9_600, 101, 1, 2);
-        assertThat(found(reigns)).isEmpty();
+        var reigns = alternatingLeaders(9_000);
+        reigns.observes(9_050, 0, new AttemptFinished(p(1), 1, true, false));
+        reigns.winsElection(9_300, 100, 0, 2).winsElection(9_600, 101, 1, 2);
+        assertThat(findings(reigns)).isEmpty();
     }
 
     @Test
     void aRunWithoutElectionsIsNotCheckedForLivelock() {
-        assertThat(isSearchedNowhere(Story.of(3).trace())).isTrue();
-        assertThat(isSearchedNowhere(seesaw(Story.END).trace())).isFalse();
+        assertThat(hasEmptySearchScope(Story.of(3).trace())).isTrue();
+        assertThat(hasEmptySearchScope(alternatingLeaders(Story.END).trace())).isFalse();
     }
 
-    private static boolean isSearchedNowhere(Trace trace) {
+    private static boolean hasEmptySearchScope(Trace trace) {
         var history = new History(trace, Story.circumstances(trace));
         return new ElectionLivelock().searched(history).isNowhere();
     }
 
     @Test
     void aForgedCertificateIsRefused() {
-        var reigns = seesaw(Story.END);
-        var real = (ElectionLivelock.Elections) found(reigns).getFirst().certificate();
+        var reigns = alternatingLeaders(Story.END);
+        var real = (ElectionLivelock.Elections) findings(reigns).getFirst().certificate();
         var all = real.elections();
         assertThat(
                         List.of(

@@ -164,7 +164,7 @@ class FalseAlarmTest {
         }
         var elections = Reigns.of(3);
         for (int term = 1; term < 50; term++) {
-            elections.fails(200 * term, term, term % 3);
+            elections.losesElection(200 * term, term, term % 3);
         }
         var stopped =
                 Story.of(3)

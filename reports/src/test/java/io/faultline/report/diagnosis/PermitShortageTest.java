@@ -21,14 +21,14 @@ import java.util.List;
 class PermitShortageTest {
 
     /// P1 waits from 1 s to 3 s, and is then recovered for some time.
-    private static Story waits(double recovery) {
+    private static Story waitingForPermit(double recovery) {
         return Story.of(5)
                 .at(1_000, new LockReserved(p(1)))
                 .at(3_000, new LockGranted(p(1), span(2_000)))
                 .at(3_000 + recovery, new LockReleased(p(1)));
     }
 
-    private static List<Finding> found(Story story) {
+    private static List<Finding> findings(Story story) {
         var findings = story.diagnosed(new PermitShortage());
         assertThat(findings).allMatch(finding -> finding.certificate().verify(story.trace()));
         return findings;
@@ -36,7 +36,7 @@ class PermitShortageTest {
 
     @Test
     void aPermitWaitLongerThanTheRecoveryIsAFinding() {
-        var found = found(waits(500));
+        var found = findings(waitingForPermit(500));
 
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(1_000));
@@ -49,7 +49,7 @@ class PermitShortageTest {
 
     @Test
     void aWaitThatIsNoLongerThanTheRecoveryIsNoBottleneck() {
-        assertThat(found(waits(2_000))).isEmpty();
+        assertThat(findings(waitingForPermit(2_000))).isEmpty();
     }
 
     /// The stories' `slo` is 50 ms.
@@ -60,15 +60,15 @@ class PermitShortageTest {
                         .at(1_000, new LockReserved(p(1)))
                         .at(1_040, new LockGranted(p(1), span(40)), new LockReleased(p(1)));
 
-        assertThat(found(story)).isEmpty();
+        assertThat(findings(story)).isEmpty();
     }
 
     @Test
     void aWaitForAPermitThatIsNeverGrantedCountsUntilItIsCancelledOrTheRunEnds() {
         var line = Story.of(5).at(1_000, new LockReserved(p(1)), new LockReserved(p(2)));
 
-        assertThat(found(line).getFirst().to()).isEqualTo(time(Story.END));
-        assertThat(found(line.at(2_000, new LockTimedOut(p(1)), new LockWithdrawn(p(2)))))
+        assertThat(findings(line).getFirst().to()).isEqualTo(time(Story.END));
+        assertThat(findings(line.at(2_000, new LockTimedOut(p(1)), new LockWithdrawn(p(2)))))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.to()).isEqualTo(time(2_000)));
     }
@@ -80,17 +80,17 @@ class PermitShortageTest {
                         .at(1_000, new LockReserved(p(1)), new RecoveryHeldBack(p(1), Brake.RATE))
                         .at(3_000, new LockGranted(p(1), span(2_000)), new LockReleased(p(1)));
 
-        assertThat(found(story)).isEmpty();
+        assertThat(findings(story)).isEmpty();
     }
 
     @Test
     void aForgedCertificateIsRefused() {
-        var real = (PermitShortage.Line) found(waits(500)).getFirst().certificate();
+        var real = (PermitShortage.Line) findings(waitingForPermit(500)).getFirst().certificate();
 
-        assertThat(real.verify(waits(2_000).trace())).isFalse();
+        assertThat(real.verify(waitingForPermit(2_000).trace())).isFalse();
         assertThat(
                         new PermitShortage.Line(List.of(), real.slo(), real.end())
-                                .verify(waits(1).trace()))
+                                .verify(waitingForPermit(1).trace()))
                 .isFalse();
     }
 }

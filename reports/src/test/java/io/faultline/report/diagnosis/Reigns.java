@@ -31,56 +31,58 @@ public final class Reigns {
     public static Reigns of(int members) {
         var reigns = new Reigns();
         for (int rank = 0; rank < members; rank++) {
-            reigns.builder.by("world", 0, new PartitionPlaced(p(rank), n(rank), "eu", 1000));
+            reigns.builder.by("world", 0, new PartitionPlaced(p(rank), node(rank), "eu", 1000));
         }
         return reigns;
     }
 
-    public static NodeId n(int rank) {
+    public static NodeId node(int rank) {
         return new NodeId("n" + rank);
     }
 
     /// A member asks for votes, gets those of its followers and leads at once; its controller has
     /// its name.
-    public Reigns elects(double millis, long term, int leader, int... followers) {
-        says(millis, leader, new VoteAsked(n(leader), term, false));
+    public Reigns winsElection(double millis, long term, int leader, int... followers) {
+        observes(millis, leader, new VoteAsked(node(leader), term, false));
         for (int follower : followers) {
-            says(millis, follower, new VoteGiven(n(follower), n(leader), term));
+            observes(millis, follower, new VoteGiven(node(follower), node(leader), term));
         }
-        says(millis, leader, new LeaderElected(n(leader), term));
-        says(millis, leader, new MandateTaken("n" + leader, term));
+        observes(millis, leader, new LeaderElected(node(leader), term));
+        observes(millis, leader, new MandateTaken("n" + leader, term));
         for (int follower : followers) {
-            says(millis, follower, new LeaderFollowed(n(follower), n(leader), term));
+            observes(millis, follower, new LeaderFollowed(node(follower), node(leader), term));
         }
         return this;
     }
 
     /// A member asks for votes and gets none but its own.
-    public Reigns fails(double millis, long term, int candidate) {
-        return says(millis, candidate, new VoteAsked(n(candidate), term, false))
-                .says(millis + 10, candidate, new ElectionFailed(n(candidate), term, 1, 2));
+    public Reigns losesElection(double millis, long term, int candidate) {
+        return observes(millis, candidate, new VoteAsked(node(candidate), term, false))
+                .observes(millis + 10, candidate, new ElectionFailed(node(candidate), term, 1, 2));
     }
 
     public Reigns stepsDown(double millis, long term, int leader) {
-        return says(
-                millis, leader, new LeaderSteppedDown(n(leader), term, StepDownCause.LATER_TERM));
+        return observes(
+                millis,
+                leader,
+                new LeaderSteppedDown(node(leader), term, StepDownCause.LATER_TERM));
     }
 
     public Reigns lease(double millis, long term, int leader) {
-        return says(millis, leader, new LeaseGranted(n(leader), term, span(1000)));
+        return observes(millis, leader, new LeaseGranted(node(leader), term, span(1000)));
     }
 
-    public Reigns leaseIsOver(double millis, long term, int leader) {
-        return says(millis, leader, new LeaseExpired(n(leader), term));
+    public Reigns leaseExpires(double millis, long term, int leader) {
+        return observes(millis, leader, new LeaseExpired(node(leader), term));
     }
 
     /// A leader's controller would recover a partition.
-    public Reigns acts(double millis, int leader) {
-        return says(millis, leader, new QuorumJudged(p(2), 1, 3, 0, 5));
+    public Reigns attemptsRecovery(double millis, int leader) {
+        return observes(millis, leader, new QuorumJudged(p(2), 1, 3, 0, 5));
     }
 
     /// An actor on a member's node observes something.
-    public Reigns says(double millis, int member, Observation... what) {
+    public Reigns observes(double millis, int member, Observation... what) {
         builder.by("n" + member, millis, what);
         return this;
     }
@@ -90,7 +92,7 @@ public final class Reigns {
     }
 
     /// @param diagnosis what is looked for
-    List<Finding> diagnosed(Diagnosis diagnosis) {
+    List<Finding> findings(Diagnosis diagnosis) {
         var trace = trace();
         return diagnosis.find(trace, Story.circumstances(trace));
     }

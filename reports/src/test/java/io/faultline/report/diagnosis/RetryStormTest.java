@@ -26,8 +26,8 @@ class RetryStormTest {
 
     private static final int CAPACITY = 30;
     private static final int SECONDS = 90;
-    private static final int FAULT = 10;
-    private static final int HEALED = 15;
+    private static final int FAULT_START_SECOND = 10;
+    private static final int FAULT_END_SECOND = 15;
 
     private static Story of(int rate, int attempts) {
         return of(rate, attempts, false);
@@ -42,13 +42,13 @@ class RetryStormTest {
         long requests = 0;
         for (int second = 0; second < SECONDS; second++) {
             double now = 1000.0 * second;
-            if (second == FAULT) {
+            if (second == FAULT_START_SECOND) {
                 story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
             }
-            if (second == HEALED) {
+            if (second == FAULT_END_SECOND) {
                 story.at(now, new FaultHealed(0, "slow-node"));
             }
-            boolean isSlow = second >= FAULT && second < HEALED;
+            boolean isSlow = second >= FAULT_START_SECOND && second < FAULT_END_SECOND;
             int served = isSlow ? 0 : CAPACITY;
             boolean isLate = isSlow || backlog > CAPACITY;
             int offered = rate * (isLate ? attempts : 1);
@@ -78,7 +78,7 @@ class RetryStormTest {
         return story;
     }
 
-    private static List<Finding> found(Story story) {
+    private static List<Finding> findings(Story story) {
         var trace = story.trace();
         var findings =
                 new Metastable().find(trace, Story.circumstances(trace, time(1000 * SECONDS)));
@@ -88,10 +88,10 @@ class RetryStormTest {
 
     @Test
     void retriesThatKeepAServerBusyOutliveTheirCause() {
-        var found = found(of(28, 2));
+        var found = findings(of(28, 2));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().isCertain()).isTrue();
-        assertThat(found.getFirst().from()).isEqualTo(time(1000 * HEALED));
+        assertThat(found.getFirst().from()).isEqualTo(time(1000 * FAULT_END_SECOND));
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
                         "for 75.000s, clients got 0 timely responses per second instead of 28; they"
@@ -101,7 +101,7 @@ class RetryStormTest {
 
     @Test
     void clientsThatRetryForeverCauseARetryStorm() {
-        assertThat(found(of(28, 2, true)))
+        assertThat(findings(of(28, 2, true)))
                 .singleElement()
                 .matches(Finding::isCertain)
                 .extracting(Finding::sentence)
@@ -110,18 +110,18 @@ class RetryStormTest {
     }
 
     /// All is well, but circuit breakers let nothing through until a time.
-    private static Story brokenUntil(int closed) {
+    private static Story breakersOpenUntil(int closed) {
         var story = Story.of(3);
         long requests = 0;
         for (int second = 0; second < SECONDS; second++) {
             double now = 1000.0 * second;
-            if (second == FAULT) {
+            if (second == FAULT_START_SECOND) {
                 story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
             }
-            if (second == HEALED) {
+            if (second == FAULT_END_SECOND) {
                 story.at(now, new FaultHealed(0, "slow-node"));
             }
-            boolean isOpen = second >= FAULT && second < closed;
+            boolean isOpen = second >= FAULT_START_SECOND && second < closed;
             for (int i = 0; i < 28; i++) {
                 story.at(
                         now + 1 + i,
@@ -136,34 +136,34 @@ class RetryStormTest {
 
     @Test
     void circuitBreakersThatStayOpenAfterTheFaultAreAFinding() {
-        assertThat(found(brokenUntil(SECONDS)))
+        assertThat(findings(breakersOpenUntil(SECONDS)))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.isCertain()).isTrue();
                     assertThat(finding.sentence())
                             .endsWith("; circuit breakers rejected 28 requests per second");
                 });
-        assertThat(found(brokenUntil(SECONDS - 20))).isEmpty();
+        assertThat(findings(breakersOpenUntil(SECONDS - 20))).isEmpty();
     }
 
     /// With fewer requests or without retries the backlog becomes smaller, and at last it is gone.
     @Test
     void aSystemThatRecoversByItselfHasNoStormHoweverLongItTakes() {
-        assertThat(found(of(14, 2))).isEmpty();
-        assertThat(found(of(28, 1))).isEmpty();
-        assertThat(found(of(10, 2))).isEmpty();
+        assertThat(findings(of(14, 2))).isEmpty();
+        assertThat(findings(of(28, 1))).isEmpty();
+        assertThat(findings(of(10, 2))).isEmpty();
     }
 
     /// What is asked for and what is answered are the same.
     @Test
     void aBorderlineRetryStormIsOnlySuspected() {
-        assertThat(found(of(15, 2))).singleElement().matches(finding -> !finding.isCertain());
+        assertThat(findings(of(15, 2))).singleElement().matches(finding -> !finding.isCertain());
     }
 
     @Test
     void aForgedCertificateIsRefused() {
         var story = of(28, 2);
-        var real = (Metastable.Storm) found(story).getFirst().certificate();
+        var real = (Metastable.Storm) findings(story).getFirst().certificate();
         assertThat(
                         List.of(
                                 new Metastable.Storm(

@@ -33,11 +33,11 @@ class SelfInflictedOutageTest {
                 .at(2_010, new SelfStopped(N1, SelfStopCause.DECLARED_FAILED, reaction));
     }
 
-    private static Story returns(Story story, double millis) {
+    private static Story withMemberReturning(Story story, double millis) {
         return story.at(millis, new MemberReturned(N1, Comeback.AT_ONCE, span(millis - 2_010)));
     }
 
-    private static List<Finding> found(Story story) {
+    private static List<Finding> findings(Story story) {
         var findings = story.diagnosed(new SelfInflictedOutage());
         assertThat(findings).allMatch(finding -> finding.certificate().verify(story.trace()));
         return findings;
@@ -45,7 +45,7 @@ class SelfInflictedOutageTest {
 
     @Test
     void aHealthyMemberThatStopsItselfForLongerThanItsOutageIsAFinding() {
-        var found = found(returns(declaredFailed(Reaction.REFUSE_ALL), 6_010));
+        var found = findings(withMemberReturning(declaredFailed(Reaction.REFUSE_ALL), 6_010));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().to()).isEqualTo(time(6_010));
         assertThat(found.getFirst().sentence())
@@ -53,14 +53,16 @@ class SelfInflictedOutageTest {
                         "n1 was healthy but stopped itself on learning that it had been declared"
                             + " failed, and was unavailable for 4.000s; before that, it had been"
                             + " unavailable for 1.000s");
-        assertThat(found(declaredFailed(Reaction.EXIT)).getFirst().to()).isEqualTo(time(Story.END));
+        assertThat(findings(declaredFailed(Reaction.EXIT)).getFirst().to())
+                .isEqualTo(time(Story.END));
     }
 
     @Test
     void aMemberThatReturnsQuicklyOrKeepsServingIsNotAFinding() {
-        assertThat(found(returns(declaredFailed(Reaction.REFUSE_ALL), 2_900))).isEmpty();
-        assertThat(found(declaredFailed(Reaction.REFUTE))).isEmpty();
-        assertThat(found(declaredFailed(Reaction.STEP_DOWN))).isEmpty();
+        assertThat(findings(withMemberReturning(declaredFailed(Reaction.REFUSE_ALL), 2_900)))
+                .isEmpty();
+        assertThat(findings(declaredFailed(Reaction.REFUTE))).isEmpty();
+        assertThat(findings(declaredFailed(Reaction.STEP_DOWN))).isEmpty();
     }
 
     @Test
@@ -70,15 +72,15 @@ class SelfInflictedOutageTest {
                         .at(1_000, new PartitionDown(p(1), DownCause.PAUSED))
                         .at(4_000, new PartitionUp(p(1)))
                         .at(6_000, new SelfStopped(N1, SelfStopCause.LEASE_OVER, Reaction.PAUSE));
-        assertThat(found(story.at(8_000, new MemberReturned(N1, Comeback.AT_ONCE, span(2_000)))))
+        assertThat(findings(story.at(8_000, new MemberReturned(N1, Comeback.AT_ONCE, span(2_000)))))
                 .hasSize(1);
     }
 
     /// Its node is up again after half a second, but it waits until it has been well for some time.
     @Test
     void aRestartedMemberIsUnavailableUntilItReportsItsReturn() {
-        assertThat(found(returns(restarted(), 2_900))).isEmpty();
-        assertThat(found(returns(restarted(), 4_000))).hasSize(1);
+        assertThat(findings(withMemberReturning(restarted(), 2_900))).isEmpty();
+        assertThat(findings(withMemberReturning(restarted(), 4_000))).hasSize(1);
     }
 
     private static Story restarted() {
@@ -93,27 +95,27 @@ class SelfInflictedOutageTest {
                 Story.of(3)
                         .at(1_000, new PartitionDown(p(1), DownCause.CUT_OFF))
                         .at(2_000, new SelfStopped(N1, SelfStopCause.NO_QUORUM, Reaction.PAUSE));
-        assertThat(found(cutOff)).isEmpty();
+        assertThat(findings(cutOff)).isEmpty();
         var alone =
                 Story.of(3)
                         .at(1_000, new QuorumGone(1, 2))
                         .at(2_000, new SelfStopped(N1, SelfStopCause.NO_QUORUM, Reaction.PAUSE));
-        assertThat(found(alone)).isEmpty();
+        assertThat(findings(alone)).isEmpty();
         var withTheCoordinator =
                 Story.of(3)
                         .at(1_000, new PartitionDown(p(0), DownCause.CUT_OFF))
                         .at(1_000, new PartitionDown(p(2), DownCause.CUT_OFF))
                         .at(2_000, new SelfStopped(N1, SelfStopCause.NO_QUORUM, Reaction.PAUSE));
-        assertThat(found(withTheCoordinator)).isEmpty();
+        assertThat(findings(withTheCoordinator)).isEmpty();
         var mistaken =
                 Story.of(3).at(2_000, new SelfStopped(N1, SelfStopCause.NO_QUORUM, Reaction.PAUSE));
-        assertThat(found(mistaken)).hasSize(1);
+        assertThat(findings(mistaken)).hasSize(1);
     }
 
     @Test
     void aForgedCertificateIsRefused() {
-        var story = returns(declaredFailed(Reaction.REFUSE_ALL), 6_010);
-        var real = (SelfInflictedOutage.Away) found(story).getFirst().certificate();
+        var story = withMemberReturning(declaredFailed(Reaction.REFUSE_ALL), 6_010);
+        var real = (SelfInflictedOutage.Away) findings(story).getFirst().certificate();
         assertThat(
                         List.of(
                                 new SelfInflictedOutage.Away(real.stopped() - 1, real.until()),

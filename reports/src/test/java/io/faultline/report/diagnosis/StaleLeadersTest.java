@@ -1,7 +1,7 @@
 package io.faultline.report.diagnosis;
 
 import static io.faultline.report.TraceBuilder.time;
-import static io.faultline.report.diagnosis.Reigns.n;
+import static io.faultline.report.diagnosis.Reigns.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,57 +18,60 @@ import java.util.List;
 /// elect n2.
 class StaleLeadersTest {
 
-    private static Reigns cut() {
-        return Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).elects(2_000, 2, 2, 3, 4);
+    private static Reigns partitionedCluster() {
+        return Reigns.of(5).winsElection(100, 1, 0, 1, 2, 3, 4).winsElection(2_000, 2, 2, 3, 4);
     }
 
-    private static List<Finding> found(Reigns reigns, Diagnosis diagnosis) {
-        var findings = reigns.diagnosed(diagnosis);
+    private static List<Finding> findings(Reigns reigns, Diagnosis diagnosis) {
+        var findings = reigns.findings(diagnosis);
         assertThat(findings).allMatch(finding -> finding.certificate().verify(reigns.trace()));
         return findings;
     }
 
     private static List<String> labels(Reigns reigns) {
         return List.of(new SplitBrain(), new StaleLeader()).stream()
-                .flatMap(diagnosis -> found(reigns, diagnosis).stream())
+                .flatMap(diagnosis -> findings(reigns, diagnosis).stream())
                 .map(Finding::label)
                 .toList();
     }
 
     @Test
     void aLeaderThatKeepsLeadingAfterAnotherWasElectedIsStale() {
-        var found = found(cut().stepsDown(5_000, 1, 0), new StaleLeader());
+        var found = findings(partitionedCluster().stepsDown(5_000, 1, 0), new StaleLeader());
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
                 .isEqualTo(
                         "n0 remained leader in term 1 for 3.000s after another leader had been"
                                 + " elected");
-        assertThat(labels(cut())).containsExactly("stale-leader{leader}");
-        assertThat(labels(cut().stepsDown(2_005, 1, 0))).isEmpty();
+        assertThat(labels(partitionedCluster())).containsExactly("stale-leader{leader}");
+        assertThat(labels(partitionedCluster().stepsDown(2_005, 1, 0))).isEmpty();
     }
 
     @Test
     void aLeaderWithAnExpiredLeaseIsStale() {
-        var lease = Reigns.of(3).elects(100, 1, 0, 1, 2).lease(100, 1, 0);
-        assertThat(labels(lease.leaseIsOver(1_100, 1, 0))).containsExactly("stale-leader{leader}");
-        var inTime = Reigns.of(3).elects(100, 1, 0, 1, 2).lease(100, 1, 0);
-        assertThat(labels(inTime.stepsDown(900, 1, 0).leaseIsOver(1_100, 1, 0))).isEmpty();
-        var renewed = Reigns.of(3).elects(100, 1, 0, 1, 2).lease(100, 1, 0);
-        assertThat(labels(renewed.leaseIsOver(1_100, 1, 0).lease(1_110, 1, 0))).isEmpty();
+        var lease = Reigns.of(3).winsElection(100, 1, 0, 1, 2).lease(100, 1, 0);
+        assertThat(labels(lease.leaseExpires(1_100, 1, 0))).containsExactly("stale-leader{leader}");
+        var inTime = Reigns.of(3).winsElection(100, 1, 0, 1, 2).lease(100, 1, 0);
+        assertThat(labels(inTime.stepsDown(900, 1, 0).leaseExpires(1_100, 1, 0))).isEmpty();
+        var renewed = Reigns.of(3).winsElection(100, 1, 0, 1, 2).lease(100, 1, 0);
+        assertThat(labels(renewed.leaseExpires(1_100, 1, 0).lease(1_110, 1, 0))).isEmpty();
     }
 
     @Test
     void aMemberThatIsDownOrPausedDoesNotLead() {
-        var reigns = Reigns.of(3).elects(100, 1, 0, 1, 2);
-        assertThat(labels(reigns.says(900, 0, new NodeCrashed(n(0))).elects(2_000, 2, 1, 2)))
+        var reigns = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
+        assertThat(
+                        labels(
+                                reigns.observes(900, 0, new NodeCrashed(node(0)))
+                                        .winsElection(2_000, 2, 1, 2)))
                 .isEmpty();
         var paused =
                 Reigns.of(3)
-                        .elects(100, 1, 0, 1, 2)
-                        .says(900, 0, new NodePaused(n(0)))
-                        .elects(2_000, 2, 1, 2)
-                        .says(5_000, 0, new NodeResumed(n(0)));
-        assertThat(found(paused, new StaleLeader()))
+                        .winsElection(100, 1, 0, 1, 2)
+                        .observes(900, 0, new NodePaused(node(0)))
+                        .winsElection(2_000, 2, 1, 2)
+                        .observes(5_000, 0, new NodeResumed(node(0)));
+        assertThat(findings(paused, new StaleLeader()))
                 .singleElement()
                 .extracting(Finding::from)
                 .isEqualTo(time(5_000));
@@ -77,45 +80,67 @@ class StaleLeadersTest {
 
     @Test
     void twoActiveLeadersWithFollowersAreASplitBrain() {
-        var found = found(cut().acts(3_000, 2).acts(4_000, 0), new SplitBrain());
+        var found =
+                findings(
+                        partitionedCluster().attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0),
+                        new SplitBrain());
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(4_000));
         assertThat(found.getFirst().sentence())
                 .isEqualTo("n2 in term 2 and n0 in term 1 both had followers and recovered shards");
-        assertThat(labels(cut().acts(3_000, 2).acts(4_000, 0)))
+        assertThat(
+                        labels(
+                                partitionedCluster()
+                                        .attemptsRecovery(3_000, 2)
+                                        .attemptsRecovery(4_000, 0)))
                 .containsExactly("split-brain{leaders}", "stale-leader{leader}");
     }
 
     @Test
     void anOldLeaderActingWithoutFollowersOrBeforeTheNextElectionIsNotASplitBrain() {
-        var alone = Reigns.of(3).elects(100, 1, 0, 1, 2).elects(2_000, 2, 2, 1);
-        assertThat(found(alone.acts(3_000, 2).acts(4_000, 0), new SplitBrain())).isEmpty();
-        var before = Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).acts(1_000, 0);
-        assertThat(found(before.elects(2_000, 2, 2, 3, 4).acts(3_000, 2), new SplitBrain()))
+        var alone = Reigns.of(3).winsElection(100, 1, 0, 1, 2).winsElection(2_000, 2, 2, 1);
+        assertThat(
+                        findings(
+                                alone.attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0),
+                                new SplitBrain()))
+                .isEmpty();
+        var before = Reigns.of(5).winsElection(100, 1, 0, 1, 2, 3, 4).attemptsRecovery(1_000, 0);
+        assertThat(
+                        findings(
+                                before.winsElection(2_000, 2, 2, 3, 4).attemptsRecovery(3_000, 2),
+                                new SplitBrain()))
                 .isEmpty();
     }
 
     @Test
     void twoLeadersInOneTermAreASplitBrainWhateverTheyDo() {
-        var both = Reigns.of(3).elects(100, 1, 0, 2).elects(300, 1, 1, 2);
-        assertThat(found(both, new SplitBrain()).getFirst().sentence())
+        var both = Reigns.of(3).winsElection(100, 1, 0, 2).winsElection(300, 1, 1, 2);
+        assertThat(findings(both, new SplitBrain()).getFirst().sentence())
                 .isEqualTo("n0 and n1 were both elected in term 1");
-        var over = Reigns.of(3).elects(100, 1, 0, 2).stepsDown(200, 1, 0).elects(300, 1, 1, 2);
-        assertThat(found(over, new SplitBrain())).hasSize(1);
-        var again = Reigns.of(3).elects(100, 1, 0, 2).says(300, 0, new LeaderElected(n(0), 1));
-        assertThat(found(again, new SplitBrain())).isEmpty();
+        var over =
+                Reigns.of(3)
+                        .winsElection(100, 1, 0, 2)
+                        .stepsDown(200, 1, 0)
+                        .winsElection(300, 1, 1, 2);
+        assertThat(findings(over, new SplitBrain())).hasSize(1);
+        var again =
+                Reigns.of(3)
+                        .winsElection(100, 1, 0, 2)
+                        .observes(300, 0, new LeaderElected(node(0), 1));
+        assertThat(findings(again, new SplitBrain())).isEmpty();
     }
 
     @Test
     void aForgedCertificateIsRefused() {
-        var trace = cut().acts(3_000, 2).acts(4_000, 0).trace();
+        var trace =
+                partitionedCluster().attemptsRecovery(3_000, 2).attemptsRecovery(4_000, 0).trace();
         int last = trace.size() - 1;
         assertThat(
                         List.of(
                                 new SplitBrain.TwoLeaders(last - 2, last),
                                 new SplitBrain.OneTerm(last - 1, last),
-                                new StaleLeader.OneLead(n(2), 2, last - 1, last),
-                                new StaleLeader.OneLead(n(0), 1, last, last)))
+                                new StaleLeader.OneLead(node(2), 2, last - 1, last),
+                                new StaleLeader.OneLead(node(0), 1, last, last)))
                 .allMatch(forged -> !forged.verify(trace));
     }
 }

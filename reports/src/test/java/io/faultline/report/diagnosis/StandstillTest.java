@@ -26,7 +26,7 @@ class StandstillTest {
                 .at(1_000 + length, new Resumed(span(3_000)));
     }
 
-    private static List<Finding> found(Story story) {
+    private static List<Finding> findings(Story story) {
         var findings = story.diagnosed(new Standstill());
         assertThat(findings).allMatch(finding -> finding.certificate().verify(story.trace()));
         return findings;
@@ -34,7 +34,7 @@ class StandstillTest {
 
     @Test
     void pausingHealthyShardsToRecoverAnotherIsAFinding() {
-        var found = found(paused(3_000));
+        var found = findings(paused(3_000));
 
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(1_000));
@@ -48,18 +48,22 @@ class StandstillTest {
     /// The stories' `slo` is 50 ms.
     @Test
     void aShortPauseIsNotAFinding() {
-        assertThat(found(paused(40))).isEmpty();
+        assertThat(findings(paused(40))).isEmpty();
     }
 
     @Test
     void twoPausesAreTwoFindings() {
-        assertThat(found(paused(1_000).at(5_000, new Paused()).at(6_000, new Resumed(span(3_000)))))
+        assertThat(
+                        findings(
+                                paused(1_000)
+                                        .at(5_000, new Paused())
+                                        .at(6_000, new Resumed(span(3_000)))))
                 .hasSize(2);
     }
 
     @Test
     void aForgedCertificateIsRefused() {
-        var real = (Standstill.Stopped) found(paused(3_000)).getFirst().certificate();
+        var real = (Standstill.Stopped) findings(paused(3_000)).getFirst().certificate();
 
         assertThat(real.verify(paused(2_000).trace())).isFalse();
         assertThat(

@@ -24,26 +24,29 @@ class ThroughputTest {
 
     @Test
     void theLowThroughputLimitIsNinetyPercentOfTheMeanOrLowerIfTheBaselineIsNoisy() {
-        assertThat(limit(1, 20, 20, 20)).isCloseTo(18, within(1e-9));
-        assertThat(limit(1, 100, 90, 110, 100)).isCloseTo(100 - 3 * Math.sqrt(50), within(1e-9));
+        assertThat(lowThreshold(1, 20, 20, 20)).isCloseTo(18, within(1e-9));
+        assertThat(lowThreshold(1, 100, 90, 110, 100))
+                .isCloseTo(100 - 3 * Math.sqrt(50), within(1e-9));
     }
 
     /// Half of 100 requests is 50, give or take 5: so many heads has a coin that is thrown as
     /// often.
     @Test
     void halfTheOfferedLoadLowersTheLimitToHalfTheMeanMinusThreeSigma() {
-        assertThat(limit(0.5, 100, 100, 100)).isCloseTo(50 - 3 * 5, within(1e-9));
+        assertThat(lowThreshold(0.5, 100, 100, 100)).isCloseTo(50 - 3 * 5, within(1e-9));
     }
 
-    private static double limit(double share, Integer... usual) {
-        return new Usual(1, 1, List.of(usual), share).limit();
+    private static double lowThreshold(double share, Integer... usual) {
+        return new Usual(1, 1, List.of(usual), share).lowThreshold();
     }
 
     /// The very first second does not count.
     @Test
     void theBaselineNeedsThreeSecondsBeforeTheFirstFault() {
-        assertThat(found(4)).map(Throughput::usual).contains(new Usual(1, 1, List.of(1, 1, 1), 1));
-        assertThat(found(3)).isEmpty();
+        assertThat(throughputWithFaultAt(4))
+                .map(Throughput::baseline)
+                .contains(new Usual(1, 1, List.of(1, 1, 1), 1));
+        assertThat(throughputWithFaultAt(3)).isEmpty();
     }
 
     /// In three of four seconds nothing is done, so no second is low, but ten of them are.
@@ -54,7 +57,7 @@ class ThroughputTest {
             story.at(1000 * second + 500, new OperationCompleted(P0, span(1)));
         }
         var found = Throughput.of(story.build(), OfferedLoad.STEADY, time(100_000)).orElseThrow();
-        assertThat(found.usual().seconds()).isEqualTo(10);
+        assertThat(found.baseline().seconds()).isEqualTo(10);
         assertThat(found.counts()).hasSize(10).allMatch(count -> count == 2 || count == 3);
     }
 
@@ -67,7 +70,7 @@ class ThroughputTest {
     }
 
     /// @param fault the second in which the fault begins
-    private static Optional<Throughput> found(int fault) {
+    private static Optional<Throughput> throughputWithFaultAt(int fault) {
         var story = new TraceBuilder().place(1);
         for (int second = 0; second < 8; second++) {
             if (second == fault) {

@@ -34,7 +34,7 @@ class ProgramsUpTest {
                 .by("zk1", 1_000, new NodeCrashed(new NodeId("zk1")));
     }
 
-    private static void violated(TraceBuilder story, String finding) {
+    private static void assertViolated(TraceBuilder story, String finding) {
         assertThat(judge(GOAL, story))
                 .returns(Answer.VIOLATED, it -> it.answer())
                 .returns("not reached, due by 5.000s: " + finding, it -> it.finding());
@@ -52,10 +52,10 @@ class ProgramsUpTest {
 
     @Test
     void aViolationNamesTheProgramsAndPortsThatDidNotRecover() {
-        violated(
+        assertViolated(
                 crash().by("zk2", 2_000, new PortOpened(2888)),
                 "zk1 is not running, port 2181 has 1 listener instead of 2");
-        violated(
+        assertViolated(
                 crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))
                         .by("zk1", 3_000, new PortClosed(2181), new ProgramExited(10)),
                 "zk1 exited with code 10, port 2181 has 1 listener instead of 2, port 2888 has 0"

@@ -69,10 +69,10 @@ class ReportScriptsTest {
         var scripts = new TreeMap<String, String>();
         Stream.of("campaign.js", "program.js", "report.js", "watch.js")
                 .forEach(it -> scripts.put(it, Html.resource(it)));
-        scripts.put("one timeline", SynchronizedTimelines.scriptOfOne());
+        scripts.put("one timeline", SynchronizedTimelines.singleRunScript());
         scripts.put(
                 "several timelines",
-                SynchronizedTimelines.script(SynchronizedTimelines.FOR_SEVERAL, "1"));
+                SynchronizedTimelines.script(SynchronizedTimelines.MULTI_RUN_SCRIPT, "1"));
         scripts.put("mutant", "documnt.title = 'a';");
 
         assertThat(findings(scripts)).singleElement().asString().contains("documnt");

@@ -12,16 +12,16 @@ class TimestampFormatTest {
 
     @Test
     void longRunsFormatTimestampsAsClockTimeButDurationsAsSeconds() {
-        var times = TimestampFormat.until(new SimTime(3600 * SECOND));
-        assertThat(times.of(new SimTime(3610 * SECOND + 12_345_678))).isEqualTo("1:00:10.012");
+        var times = TimestampFormat.forRunEndingAt(new SimTime(3600 * SECOND));
+        assertThat(times.format(new SimTime(3610 * SECOND + 12_345_678))).isEqualTo("1:00:10.012");
         assertThat(times.in("From 3610.000s to 3700.5s, for 90.500s"))
                 .isEqualTo("From 1:00:10.000 to 1:01:40.5, for 90.500s");
     }
 
     @Test
     void shortRunsFormatTimestampsAsSeconds() {
-        var times = TimestampFormat.until(new SimTime(90 * SECOND));
-        assertThat(times.of(new SimTime(10 * SECOND))).isEqualTo("10.000s");
+        var times = TimestampFormat.forRunEndingAt(new SimTime(90 * SECOND));
+        assertThat(times.format(new SimTime(10 * SECOND))).isEqualTo("10.000s");
         assertThat(times.in("at 10.123456s")).isEqualTo("at 10.123s");
     }
 }

@@ -30,7 +30,7 @@ class LiveOwnersTest {
 
     private static final PhaseEntered REBALANCING =
             new PhaseEntered(P2, RecoveryPhase.REBALANCING, 1);
-    private static final EntitiesMoved BACK = new EntitiesMoved(P1, P2, 500);
+    private static final EntitiesMoved ENTITIES_MOVED_BACK = new EntitiesMoved(P1, P2, 500);
     private static final StatusChanged RECOVERED =
             new StatusChanged(
                     P2, PartitionStatus.FAILED, PartitionStatus.HEALTHY, StatusReason.RECOVERED);
@@ -47,7 +47,7 @@ class LiveOwnersTest {
                         violations(
                                 new PartitionDown(P2, cause),
                                 REBALANCING,
-                                BACK,
+                                ENTITIES_MOVED_BACK,
                                 new PartitionUp(P2),
                                 RECOVERED))
                 .isEmpty();
@@ -58,7 +58,7 @@ class LiveOwnersTest {
             names = {"CRASHED", "STOPPED"},
             mode = Mode.EXCLUDE)
     void movingEntitiesToAnUnreachableShardIsAViolation(DownCause cause) {
-        assertThat(violations(new PartitionDown(P2, cause), REBALANCING, BACK))
+        assertThat(violations(new PartitionDown(P2, cause), REBALANCING, ENTITIES_MOVED_BACK))
                 .containsExactly("500 entities of P1 moved to P2, which is down");
     }
 
@@ -69,7 +69,7 @@ class LiveOwnersTest {
                                 new PartitionDown(P2, DownCause.CUT_OFF),
                                 new PartitionUp(P2),
                                 REBALANCING,
-                                BACK))
+                                ENTITIES_MOVED_BACK))
                 .isEmpty();
     }
 
@@ -80,7 +80,7 @@ class LiveOwnersTest {
                         violations(
                                 new PartitionDown(P2, DownCause.CRASHED),
                                 REBALANCING,
-                                BACK,
+                                ENTITIES_MOVED_BACK,
                                 RECOVERED))
                 .containsExactly(
                         "P2 was assigned entities and marked recovered, but is still unreachable");

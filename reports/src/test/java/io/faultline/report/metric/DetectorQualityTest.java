@@ -47,9 +47,9 @@ class DetectorQualityTest {
                         .at(9000, suspected(P0, MISS))
                         .at(12_000, new PartitionUp(P0));
         var quality = quality(trace, 20);
-        assertThat(quality.detection().mean()).hasValue(4.0 * SECOND);
-        assertThat(quality.detection().cut()).isZero();
-        assertThat(quality.begun()).isZero();
+        assertThat(quality.detectionTimes().mean()).hasValue(4.0 * SECOND);
+        assertThat(quality.detectionTimes().cut()).isZero();
+        assertThat(quality.falseSuspicionCount()).isZero();
     }
 
     /// It was up again after 2 s, so detection takes longer than that; how much is not known.
@@ -62,7 +62,7 @@ class DetectorQualityTest {
                         .at(3000, new PartitionUp(P0))
                         .at(10_000, new PartitionDown(P0, DownCause.CRASHED))
                         .at(14_000, suspected(P0, MISS));
-        var detection = quality(trace, 20).detection();
+        var detection = quality(trace, 20).detectionTimes();
         assertThat(detection.cut()).isOne();
         assertThat(detection.percentile(50)).hasValue(4 * SECOND);
         assertThat(detection.mean()).hasValue(6.0 * SECOND);
@@ -77,18 +77,18 @@ class DetectorQualityTest {
                         .at(3000, trusted(P0))
                         .at(9000, suspected(P0, MISS));
         var quality = quality(trace, 10);
-        assertThat(quality.begun()).isEqualTo(2);
+        assertThat(quality.falseSuspicionCount()).isEqualTo(2);
         assertThat(quality.accuracy()).isEqualTo(0.8);
-        assertThat(quality.mistakes().mean()).hasValue(2.0 * SECOND);
+        assertThat(quality.mistakeDurations().mean()).hasValue(2.0 * SECOND);
     }
 
     /// Three in the time that was looked at is the most that is likely, or 2.9957 exactly.
     @Test
     void theMistakeRateHasAnUpperBoundEvenIfNoMistakeWasObserved() {
         var quality = quality(new TraceBuilder().place(1), 100);
-        assertThat(quality.begun()).isZero();
-        assertThat(quality.rate().aDay()).isZero();
-        assertThat(quality.rate().mostADay()).isCloseTo(2.9957 * 864, within(0.1));
+        assertThat(quality.falseSuspicionCount()).isZero();
+        assertThat(quality.mistakeRate().perDay()).isZero();
+        assertThat(quality.mistakeRate().upperBoundPerDay()).isCloseTo(2.9957 * 864, within(0.1));
         assertThat(quality.accuracy()).isOne();
     }
 
@@ -101,8 +101,8 @@ class DetectorQualityTest {
                         .at(2000, suspected(P0, MISS))
                         .at(5000, healed(P0, StatusReason.RECOVERED))
                         .at(8000, suspected(P0, MISS));
-        var detection = quality(trace, 20).detection();
-        assertThat(detection.count()).isEqualTo(2);
+        var detection = quality(trace, 20).detectionTimes();
+        assertThat(detection.completeCount()).isEqualTo(2);
         assertThat(detection.percentile(50)).hasValue(SECOND);
         assertThat(detection.percentile(99)).hasValue(3 * SECOND);
     }
@@ -110,9 +110,9 @@ class DetectorQualityTest {
     @Test
     void censoredDurationsRaiseLaterPercentilesOrLeaveThemUnknown() {
         var spells = new CensoredDurations();
-        spells.whole(1);
+        spells.addComplete(1);
         spells.cut(2);
-        spells.whole(3);
+        spells.addComplete(3);
         spells.cut(4);
         assertThat(spells.percentile(25)).hasValue(1);
         assertThat(spells.percentile(50)).hasValue(3);
@@ -128,7 +128,7 @@ class DetectorQualityTest {
                 .isCloseTo(
                         ((Ratio) Metrics.QUERY_ACCURACY.of(result.reading())).share(),
                         within(1e-6));
-        assertThat(all.begun()).isPositive();
+        assertThat(all.falseSuspicionCount()).isPositive();
     }
 
     @Test

@@ -442,11 +442,11 @@ class MetricTest {
 
     private static Trace reigns() {
         return Reigns.of(3)
-                .elects(0, 1, 0, 1, 2)
-                .says(1000, 0, new PartitionDown(P0, DownCause.CUT_OFF))
-                .fails(3000, 2, 1)
-                .elects(3500, 3, 2, 1)
-                .says(5000, 0, new PartitionUp(P0))
+                .winsElection(0, 1, 0, 1, 2)
+                .observes(1000, 0, new PartitionDown(P0, DownCause.CUT_OFF))
+                .losesElection(3000, 2, 1)
+                .winsElection(3500, 3, 2, 1)
+                .observes(5000, 0, new PartitionUp(P0))
                 .trace();
     }
 
@@ -701,7 +701,7 @@ class MetricTest {
             case Tally(var count) -> assertThat((double) count).isEqualTo(expected[0]);
             case Most(var number) -> assertThat((double) number).isEqualTo(expected[0]);
             case Ratio ratio -> assertThat(ratio.share()).isEqualTo(expected[0]);
-            case Frequency rate -> assertThat(rate.aDay()).isEqualTo(expected[0]);
+            case Frequency rate -> assertThat(rate.perDay()).isEqualTo(expected[0]);
         }
     }
 

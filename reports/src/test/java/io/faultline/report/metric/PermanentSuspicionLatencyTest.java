@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
 class PermanentSuspicionLatencyTest {
 
     private static final PartitionDown CRASH = new PartitionDown(P1, DownCause.CRASHED);
-    private static final PartitionUp BACK = new PartitionUp(P1);
+    private static final PartitionUp SHARD_UP = new PartitionUp(P1);
 
     /// A late heartbeat has the first suspicion withdrawn.
     @Test
@@ -38,7 +38,7 @@ class PermanentSuspicionLatencyTest {
                         .at(500, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .at(1400, trusted(P1))
                         .at(2500, suspected(P1, StatusReason.HEARTBEAT_MISS))
-                        .at(4000, BACK)
+                        .at(4000, SHARD_UP)
                         .at(4100, trusted(P1))
                         .build();
 
@@ -53,7 +53,7 @@ class PermanentSuspicionLatencyTest {
                         .at(100, CRASH)
                         .at(500, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .at(600, trusted(P1))
-                        .at(900, BACK)
+                        .at(900, SHARD_UP)
                         .at(1500, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .build();
 
@@ -66,7 +66,7 @@ class PermanentSuspicionLatencyTest {
                 new TraceBuilder()
                         .at(100, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .at(300, CRASH)
-                        .at(900, BACK)
+                        .at(900, SHARD_UP)
                         .build();
 
         assertThat(millis(Metrics.PERMANENT_SUSPICION_LATENCY, trace)).containsExactly(0L);

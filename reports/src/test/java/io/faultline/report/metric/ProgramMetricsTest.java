@@ -40,13 +40,13 @@ class ProgramMetricsTest {
         print("client", to, "call " + from + " " + outcome);
     }
 
-    private Measurement measured(String part) {
+    private Measurement measurement(String part) {
         return Part.parse(part).of(trace.build(), RUNNING.endedAt(END));
     }
 
     private List<Long> samples(String part) {
         var millis = new ArrayList<Long>();
-        ((Samples) measured(part))
+        ((Samples) measurement(part))
                 .forEach((nanos, count) -> {
                     for (int i = 0; i < count; i++) {
                         millis.add(nanos / MILLI);
@@ -65,8 +65,8 @@ class ProgramMetricsTest {
         assertThat(samples("client.latency{during:chaos}")).containsExactly(2L);
         assertThat(samples("client.latency{node:other}")).isEmpty();
         assertThat(samples("success.gap")).containsExactly(2L, 5L);
-        assertThat(measured("error.rate")).isEqualTo(new Ratio(0, 2));
-        assertThat(measured("requests.answered{operation:read}")).isEqualTo(new Tally(1));
+        assertThat(measurement("error.rate")).isEqualTo(new Ratio(0, 2));
+        assertThat(measurement("requests.answered{operation:read}")).isEqualTo(new Tally(1));
     }
 
     @Test
@@ -79,8 +79,8 @@ class ProgramMetricsTest {
         assertThat(samples("client.latency{operation:write}")).containsExactly(5L, 2_005L, 4_005L);
         assertThat(samples("success.gap{operation:write}")).containsExactly(4_005L);
         assertThat(samples("success.gap")).containsExactly(1_001L, 3_004L);
-        assertThat(measured("error.rate{operation:write}")).isEqualTo(new Ratio(2, 3));
-        assertThat(measured("requests.failed")).isEqualTo(new Tally(2));
+        assertThat(measurement("error.rate{operation:write}")).isEqualTo(new Ratio(2, 3));
+        assertThat(measurement("requests.failed")).isEqualTo(new Tally(2));
     }
 
     @Test
@@ -92,7 +92,7 @@ class ProgramMetricsTest {
         assertThat(samples("success.gap")).containsExactly(5L, 45_000L);
         assertThat(samples("success.gap{during:chaos}")).containsExactly(25_000L);
         assertThat(samples("success.gap{during:quiet}")).containsExactly(20_000L);
-        assertThat(measured("error.rate")).isEqualTo(new Ratio(1, 2));
+        assertThat(measurement("error.rate")).isEqualTo(new Ratio(1, 2));
     }
 
     @Test
@@ -103,7 +103,7 @@ class ProgramMetricsTest {
         print("client", 59_998, "call 2: write x 3");
 
         assertThat(samples("success.gap")).containsExactly(2L, 3L, 5L);
-        assertThat(measured("error.rate")).isEqualTo(new Ratio(0, 1));
+        assertThat(measurement("error.rate")).isEqualTo(new Ratio(0, 1));
     }
 
     @Test
@@ -113,7 +113,7 @@ class ProgramMetricsTest {
         trace.by("client", 15_001, new ProgramExited(1));
 
         assertThat(samples("client.latency")).containsExactly(5L, 45_000L);
-        assertThat(measured("error.rate")).isEqualTo(new Ratio(1, 2));
+        assertThat(measurement("error.rate")).isEqualTo(new Ratio(1, 2));
     }
 
     @Test
@@ -140,7 +140,7 @@ class ProgramMetricsTest {
 
         assertThat(Part.parse("requests.failed").of(trace.build(), RUNNING))
                 .isEqualTo(new Tally(0));
-        assertThat(measured("requests.failed")).isEqualTo(new Tally(1));
+        assertThat(measurement("requests.failed")).isEqualTo(new Tally(1));
     }
 
     @Test
@@ -149,11 +149,11 @@ class ProgramMetricsTest {
         print("b", 11_000, "elected: b, term 2");
         print("b", 12_000, "ready");
 
-        assertThat(measured("lines.printed")).isEqualTo(new Tally(3));
-        assertThat(measured("lines.printed{line:/elected/}")).isEqualTo(new Tally(2));
-        assertThat(measured("lines.printed{line:elected}")).isEqualTo(new Tally(0));
-        assertThat(measured("lines.printed{line:ready,node:b}")).isEqualTo(new Tally(1));
-        assertThat(measured("lines.printed{line:/, term|d: ., x:y/,during:chaos}"))
+        assertThat(measurement("lines.printed")).isEqualTo(new Tally(3));
+        assertThat(measurement("lines.printed{line:/elected/}")).isEqualTo(new Tally(2));
+        assertThat(measurement("lines.printed{line:elected}")).isEqualTo(new Tally(0));
+        assertThat(measurement("lines.printed{line:ready,node:b}")).isEqualTo(new Tally(1));
+        assertThat(measurement("lines.printed{line:/, term|d: ., x:y/,during:chaos}"))
                 .isEqualTo(new Tally(1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Part.parse("lines.printed{line:/(/}"))

@@ -8,18 +8,18 @@ class PrintableTest {
 
     @Test
     void ordinaryTextStaysAsItIs() {
-        assertThat(Printable.of("\tat Größe.java: 100% 😀 "))
+        assertThat(Printable.sanitize("\tat Größe.java: 100% 😀 "))
                 .isEqualTo("\tat Größe.java: 100% 😀 ");
     }
 
     @Test
     void coloursAreRemoved() {
-        assertThat(Printable.of("\u001b[1;31mERROR\u001b[m lost")).isEqualTo("ERROR lost");
+        assertThat(Printable.sanitize("\u001b[1;31mERROR\u001b[m lost")).isEqualTo("ERROR lost");
     }
 
     @Test
     void everyOtherControlCharacterIsEscaped() {
-        assertThat(Printable.of("a\u001b[2J\u009b\u0007\b\rb\nc\r"))
+        assertThat(Printable.sanitize("a\u001b[2J\u009b\u0007\b\rb\nc\r"))
                 .isEqualTo("a\\u001b[2J\\u009b\\u0007\\u0008\\rb\\nc");
     }
 }

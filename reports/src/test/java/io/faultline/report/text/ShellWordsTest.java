@@ -29,8 +29,8 @@ class ShellWordsTest {
 
     @Test
     void splittingAQuotedCommandReturnsTheOriginalWords() {
-        assertThat(ShellWords.of(command)).isEqualTo(WORDS);
-        assertThat(ShellWords.of("  run  x ")).containsExactly("run", "x");
+        assertThat(ShellWords.split(command)).isEqualTo(WORDS);
+        assertThat(ShellWords.split("  run  x ")).containsExactly("run", "x");
     }
 
     @Test

@@ -81,7 +81,7 @@ class AssertionsTest {
     @Test
     void theEndOfSetupIsReachedLikeAnAssertion() {
         var line = "{\"antithesis_setup\":{\"status\":\"complete\",\"details\":null}}";
-        assertThat(judge(List.of(Assertion.SETUP), line))
+        assertThat(judge(List.of(Assertion.SETUP_COMPLETE), line))
                 .singleElement()
                 .returns(Answer.HELD, Judgement::answer);
     }

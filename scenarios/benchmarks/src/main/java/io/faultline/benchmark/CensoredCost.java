@@ -7,7 +7,7 @@ import java.util.function.ToDoubleFunction;
 
 /// A cost reported by the defect-search benchmark, such as CPU seconds or seeds. It is only a lower
 /// bound if the searches hit their time cap before finding the defect.
-record CensoredCost(double value, boolean isBound) {
+record CensoredCost(double value, boolean isLowerBound) {
 
     /// The median cost of an odd number of ranges. Skipped ranges count as lower bounds of zero.
     static CensoredCost median(
@@ -28,10 +28,11 @@ record CensoredCost(double value, boolean isBound) {
     static CensoredCost geometricMean(List<CensoredCost> figures) {
         double mean =
                 figures.stream().mapToDouble(it -> Math.log(it.value())).average().orElseThrow();
-        return new CensoredCost(Math.exp(mean), figures.stream().anyMatch(CensoredCost::isBound));
+        return new CensoredCost(
+                Math.exp(mean), figures.stream().anyMatch(CensoredCost::isLowerBound));
     }
 
     String format(int decimals) {
-        return (isBound ? ">" : "") + String.format(Locale.ROOT, "%." + decimals + "f", value);
+        return (isLowerBound ? ">" : "") + String.format(Locale.ROOT, "%." + decimals + "f", value);
     }
 }

@@ -30,7 +30,7 @@ record Cluster(HeartbeatTopology heartbeats, int partitions) {
         var all = new ArrayList<Cluster>();
         for (var heartbeats : HeartbeatTopology.values()) {
             IntStream.of(SIZES)
-                    .filter(partitions -> partitions <= heartbeats.largest())
+                    .filter(partitions -> partitions <= heartbeats.maxClusterSize())
                     .forEach(partitions -> all.add(new Cluster(heartbeats, partitions)));
         }
         return all;

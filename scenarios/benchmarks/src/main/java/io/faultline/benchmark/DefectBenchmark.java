@@ -30,8 +30,8 @@ import java.util.concurrent.Executors;
         showDefaultValues = true)
 final class DefectBenchmark implements Callable<Integer> {
 
-    private static final int RANGES = 5;
-    private static final int MAJORITY = RANGES / 2 + 1;
+    private static final int SEED_RANGES = 5;
+    private static final int MAJORITY = SEED_RANGES / 2 + 1;
 
     @Parameters(paramLabel = "DEFECT", description = "The defects to search for; by default all.")
     private List<String> names;
@@ -130,7 +130,7 @@ final class DefectBenchmark implements Callable<Integer> {
         }
         runAll(warmUps);
         var searches = new ArrayList<Callable<Void>>();
-        for (int range = 0; range < RANGES; range++) {
+        for (int range = 0; range < SEED_RANGES; range++) {
             long first = firstSeed + (long) range * DefectSearch.SEEDS_PER_RANGE;
             trials.forEach((search, earlier) ->
                     searches.add(() -> {
@@ -189,7 +189,7 @@ final class DefectBenchmark implements Callable<Integer> {
 
     private static void print(Map<DefectSearch, List<DefectTrial>> results) {
         System.out.println();
-        row(
+        printRow(
                 "defect",
                 "CPU seconds",
                 "until reported",
@@ -201,10 +201,10 @@ final class DefectBenchmark implements Callable<Integer> {
         var reported = new ArrayList<CensoredCost>();
         var seeds = new ArrayList<CensoredCost>();
         results.forEach((search, trials) -> {
-            times.add(CensoredCost.median(trials, RANGES, DefectTrial::cpuSeconds));
-            reported.add(CensoredCost.median(trials, RANGES, DefectTrial::reportedSeconds));
-            seeds.add(CensoredCost.median(trials, RANGES, DefectTrial::seeds));
-            row(
+            times.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::cpuSeconds));
+            reported.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::reportedSeconds));
+            seeds.add(CensoredCost.median(trials, SEED_RANGES, DefectTrial::seeds));
+            printRow(
                     search.defect().name(),
                     times.getLast().format(1),
                     reported.getLast().format(1),
@@ -213,7 +213,7 @@ final class DefectBenchmark implements Callable<Integer> {
                     trials.stream().mapToInt(DefectTrial::controlFailures).sum(),
                     trials.stream().mapToInt(DefectTrial::otherFailures).sum());
         });
-        row(
+        printRow(
                 "geometric mean",
                 CensoredCost.geometricMean(times).format(1),
                 CensoredCost.geometricMean(reported).format(1),
@@ -221,10 +221,10 @@ final class DefectBenchmark implements Callable<Integer> {
                 "",
                 "",
                 "");
-        System.out.println("Medians of " + RANGES + " seed ranges; > marks a lower bound.");
+        System.out.println("Medians of " + SEED_RANGES + " seed ranges; > marks a lower bound.");
     }
 
-    private static void row(Object... cells) {
+    private static void printRow(Object... cells) {
         System.out.println(
                 String.format(Locale.ROOT, "%-26s %11s %15s %7s %7s %17s %15s", cells)
                         .stripTrailing());

@@ -18,7 +18,7 @@ record DefectSearch(
     static final int SEEDS_PER_RANGE = 100_000;
 
     /// Higher exit codes mean that Faultline or its input is at fault.
-    private static final int LAST_VERDICT = 4;
+    private static final int MAX_VERDICT_EXIT_CODE = 4;
 
     /// Enough for programs to start, and so to load most of their classes.
     private static final int WARM_UP_EVENTS = 10_000;
@@ -28,7 +28,7 @@ record DefectSearch(
         Files.createDirectories(directory);
         var results = directory.resolve("warm-up");
         var run =
-                faultline(
+                runFaultline(
                         List.of(
                                 "run",
                                 scenario.toString(),
@@ -36,7 +36,7 @@ record DefectSearch(
                                 "--out=" + results),
                         _ -> false,
                         results);
-        if (run.exitCode() > LAST_VERDICT) {
+        if (run.exitCode() > MAX_VERDICT_EXIT_CODE) {
             throw new IOException(scenario + " does not run:\n" + run.output());
         }
     }
@@ -50,8 +50,8 @@ record DefectSearch(
         while (true) {
             double left = cap - cpuSeconds;
             var search =
-                    faultline(
-                            search(firstSeed, controlFailures > 0, results),
+                    runFaultline(
+                            searchArguments(firstSeed, controlFailures > 0, results),
                             seconds -> seconds >= left || watch.advance(),
                             results);
             if (!search.wasStopped()) {
@@ -61,14 +61,15 @@ record DefectSearch(
             }
             double reportedSeconds =
                     cpuSeconds
-                            + search.secondsUntil("failures/seed-" + watch.seed() + "/report.html");
+                            + search.cpuSecondsUntil(
+                                    "failures/seed-" + watch.seed() + "/report.html");
             cpuSeconds += search.cpuSeconds();
             boolean isCapped = search.cpuSeconds() >= left;
             if (isCapped || controlPasses(watch.seed(), results)) {
                 return new DefectTrial(
                         isCapped ? cap : cpuSeconds,
                         isCapped ? cap : reportedSeconds,
-                        watch.runs(),
+                        watch.runCount(),
                         !isCapped,
                         controlFailures,
                         watch.otherFailures());
@@ -78,7 +79,7 @@ record DefectSearch(
         }
     }
 
-    private List<String> search(long firstSeed, boolean isResumed, Path results) {
+    private List<String> searchArguments(long firstSeed, boolean isResumed, Path results) {
         var arguments =
                 new ArrayList<>(
                         List.of(
@@ -103,8 +104,8 @@ record DefectSearch(
             arguments.addAll(List.of(scenario.toString(), "--seed=" + seed));
         }
         defect.control().forEach((key, value) -> arguments.add("--set=" + key + "=" + value));
-        var run = faultline(arguments, _ -> false, results);
-        if (run.exitCode() > LAST_VERDICT) {
+        var run = runFaultline(arguments, _ -> false, results);
+        if (run.exitCode() > MAX_VERDICT_EXIT_CODE) {
             System.out.printf("%s: the control does not run:%n%s", defect.name(), run.output());
         } else if (run.exitCode() != 0) {
             System.out.printf(
@@ -114,7 +115,8 @@ record DefectSearch(
         return run.exitCode() == 0;
     }
 
-    private MeteredProcess faultline(List<String> arguments, DoublePredicate isDone, Path results)
+    private MeteredProcess runFaultline(
+            List<String> arguments, DoublePredicate isDone, Path results)
             throws IOException, InterruptedException {
         var command = new ArrayList<>(arguments);
         command.addFirst(launcher.toAbsolutePath().toString());

@@ -26,13 +26,13 @@ final class ForkedJvm {
     /// Runs a class in a new JVM, which inherits standard error.
     ///
     /// @return its standard output; empty if it failed
-    static Optional<String> ask(Class<?> main, String... arguments)
+    static Optional<String> runForOutput(Class<?> main, String... arguments)
             throws IOException, InterruptedException {
-        return ask(List.of(), main, arguments);
+        return runForOutput(List.of(), main, arguments);
     }
 
-    /// Like [#ask(Class, String...)], with extra JVM options that override the defaults.
-    static Optional<String> ask(List<String> options, Class<?> main, String... arguments)
+    /// Like [#runForOutput(Class, String...)], with extra JVM options that override the defaults.
+    static Optional<String> runForOutput(List<String> options, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         var command = new ArrayList<String>();
         command.add(ProcessHandle.current().info().command().orElse("java"));

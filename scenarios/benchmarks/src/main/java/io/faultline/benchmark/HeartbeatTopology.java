@@ -3,25 +3,25 @@ package io.faultline.benchmark;
 /// The heartbeat topologies (which node monitors which) that the scale benchmark measures, each
 /// with its failure detector settings and its largest cluster size.
 enum HeartbeatTopology {
-    COORDINATOR("coordinator", timeout("coordinator"), 100_000),
-    TREE("tree, fan-out 100", timeout("{ kind: tree, fanOut: 100 }"), 100_000),
-    RING("ring of 3", timeout("{ kind: ring, neighbours: 3 }"), 100_000),
-    FULL_MESH("full mesh", timeout("full-mesh"), 1_000),
+    COORDINATOR("coordinator", timeoutDetector("coordinator"), 100_000),
+    TREE("tree, fan-out 100", timeoutDetector("{ kind: tree, fanOut: 100 }"), 100_000),
+    RING("ring of 3", timeoutDetector("{ kind: ring, neighbours: 3 }"), 100_000),
+    FULL_MESH("full mesh", timeoutDetector("full-mesh"), 1_000),
     VIEWS("views, 9 rings, 10 rounds a second", "{ kind: views, tolerance: 4 }", 10_000);
 
     private final String title;
     private final String detector;
-    private final int largest;
+    private final int maxClusterSize;
 
     /// @param detector the detector settings, in scenario file syntax
-    /// @param largest the largest number of shards to measure
-    HeartbeatTopology(String title, String detector, int largest) {
+    /// @param maxClusterSize the largest number of shards to measure
+    HeartbeatTopology(String title, String detector, int maxClusterSize) {
         this.title = title;
         this.detector = detector;
-        this.largest = largest;
+        this.maxClusterSize = maxClusterSize;
     }
 
-    private static String timeout(String watch) {
+    private static String timeoutDetector(String watch) {
         return "{ kind: heartbeat-timeout, heartbeat: 500ms, watch: " + watch + " }";
     }
 
@@ -29,8 +29,8 @@ enum HeartbeatTopology {
         return detector;
     }
 
-    int largest() {
-        return largest;
+    int maxClusterSize() {
+        return maxClusterSize;
     }
 
     @Override

@@ -53,7 +53,7 @@ record MeteredProcess(
         try {
             while (!wasStopped && !process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
                 long size = Files.size(log);
-                seconds = sample(process, times);
+                seconds = sampleCpuSeconds(process, times);
                 timeline.putIfAbsent(size, seconds);
                 wasStopped = isDone.test(seconds);
             }
@@ -65,7 +65,7 @@ record MeteredProcess(
     }
 
     /// The CPU time until a text was printed, or all of it if the text did not appear earlier.
-    double secondsUntil(String text) {
+    double cpuSecondsUntil(String text) {
         int start = output.indexOf(text);
         if (start < 0) {
             return cpuSeconds;
@@ -75,8 +75,8 @@ record MeteredProcess(
         return sample == null ? cpuSeconds : sample.getValue();
     }
 
-    private static double sample(Process process, Map<ProcessHandle, Duration> times) {
-        for (var member : family(process)) {
+    private static double sampleCpuSeconds(Process process, Map<ProcessHandle, Duration> times) {
+        for (var member : processTree(process)) {
             member.info().totalCpuDuration().ifPresent(time -> times.put(member, time));
         }
         return times.values().stream().mapToLong(Duration::toNanos).sum() / 1e9;
@@ -84,14 +84,14 @@ record MeteredProcess(
 
     private static void stop(Process process) throws InterruptedException {
         if (process.isAlive()) {
-            var family = family(process);
+            var family = processTree(process);
             process.destroy();
             process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS);
             family.forEach(ProcessHandle::destroyForcibly);
         }
     }
 
-    private static List<ProcessHandle> family(Process process) {
+    private static List<ProcessHandle> processTree(Process process) {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
     }
 }

@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 public final class MillionShardBenchmark {
 
     /// Keeps the whole JVM under 8 GiB, with a young generation large enough for the events.
-    static final List<String> HEAP = List.of("-Xmx7500m", "-Xmn2g");
+    static final List<String> HEAP_OPTIONS = List.of("-Xmx7500m", "-Xmn2g");
 
     private static final int PARTITIONS = 1_000_000;
-    private static final int LOST = 1_000;
+    private static final int CRASHED_SHARDS = 1_000;
 
-    private long last = System.nanoTime();
+    private long lastStageNanos = System.nanoTime();
 
     private MillionShardBenchmark() {}
 
@@ -46,15 +46,15 @@ public final class MillionShardBenchmark {
                         new Run.Watcher() {
                             @Override
                             public void runs(SimulationHandle simulation) {
-                                say("set up");
+                                printStageTime("set up");
                             }
 
                             @Override
                             public void judges() {
-                                say("run");
+                                printStageTime("run");
                             }
                         });
-        say("judged");
+        printStageTime("judged");
         var result = run.result();
         if (result.verdict().answer() != Answer.HELD) {
             System.err.println(run.summary());
@@ -62,26 +62,26 @@ public final class MillionShardBenchmark {
         }
         try (var scratch = new ScratchDirectory()) {
             Report.writeAll(result, scratch.folder(), List.of());
-            say("written");
+            printStageTime("written");
         }
         System.out.printf(
                 Locale.ROOT,
                 "%d events, %d observations, %.0f MB of heap at most%n",
                 result.outcome().events(),
                 result.trace().size(),
-                peak() / 1e6);
+                peakHeapBytes() / 1e6);
     }
 
-    private void say(String what) {
+    private void printStageTime(String what) {
         long now = System.nanoTime();
-        System.out.printf(Locale.ROOT, "%6.1f s  %s%n", (now - last) / 1e9, what);
-        last = now;
+        System.out.printf(Locale.ROOT, "%6.1f s  %s%n", (now - lastStageNanos) / 1e9, what);
+        lastStageNanos = now;
     }
 
     private static Scenario scenario() {
-        int apart = PARTITIONS / LOST;
+        int apart = PARTITIONS / CRASHED_SHARDS;
         var lost =
-                IntStream.range(0, LOST)
+                IntStream.range(0, CRASHED_SHARDS)
                         .mapToObj(i -> "P" + (i * apart + apart / 20))
                         .collect(Collectors.joining(", "));
         var yaml =
@@ -109,7 +109,7 @@ public final class MillionShardBenchmark {
         return new ScenarioParser().parse(new Source("million.yaml", yaml), Map.of());
     }
 
-    private static double peak() {
+    private static double peakHeapBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
                 .mapToDouble(pool -> pool.getPeakUsage().getUsed())

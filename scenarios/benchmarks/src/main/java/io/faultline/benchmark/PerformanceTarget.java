@@ -6,25 +6,27 @@ import java.util.OptionalDouble;
 /// A performance target of the scale benchmark, such as a minimum simulation speed or a maximum
 /// heap size, together with the measured value.
 ///
-/// @param atLeast whether the bound is a minimum rather than a maximum
-/// @param reached the measured value; empty if it was not measured
+/// @param isMinimum whether the bound is a minimum rather than a maximum
+/// @param measuredValue the measured value; empty if it was not measured
 record PerformanceTarget(
-        String name, boolean atLeast, double bound, String unit, OptionalDouble reached) {
+        String name, boolean isMinimum, double bound, String unit, OptionalDouble measuredValue) {
 
-    static PerformanceTarget least(String name, double bound, String unit, OptionalDouble reached) {
+    static PerformanceTarget minimum(
+            String name, double bound, String unit, OptionalDouble reached) {
         return new PerformanceTarget(name, true, bound, unit, reached);
     }
 
-    static PerformanceTarget most(String name, double bound, String unit, OptionalDouble reached) {
+    static PerformanceTarget maximum(
+            String name, double bound, String unit, OptionalDouble reached) {
         return new PerformanceTarget(name, false, bound, unit, reached);
     }
 
     private String verdict() {
-        if (reached.isEmpty()) {
+        if (measuredValue.isEmpty()) {
             return "- unknown";
         }
-        double value = reached.getAsDouble();
-        return (atLeast ? value >= bound : value <= bound) ? "✓ met" : "✗ missed";
+        double value = measuredValue.getAsDouble();
+        return (isMinimum ? value >= bound : value <= bound) ? "✓ met" : "✗ missed";
     }
 
     /// Formats the target, the measured value and whether the target was met.
@@ -35,14 +37,14 @@ record PerformanceTarget(
                 "%-10s %s %s %s %s%s",
                 verdict(),
                 name,
-                atLeast ? "≥" : "≤",
-                number(bound),
+                isMinimum ? "≥" : "≤",
+                formatNumber(bound),
                 unit,
-                reached.isEmpty() ? "" : ": " + number(reached.getAsDouble()));
+                measuredValue.isEmpty() ? "" : ": " + formatNumber(measuredValue.getAsDouble()));
     }
 
     /// Formats a number with about three significant digits.
-    static String number(double value) {
+    static String formatNumber(double value) {
         int digits = value < 0.1 ? 4 : value < 10 ? 2 : value < 100 ? 1 : 0;
         return String.format(Locale.ROOT, "%." + digits + "f", value);
     }

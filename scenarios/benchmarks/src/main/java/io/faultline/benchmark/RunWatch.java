@@ -15,13 +15,13 @@ import java.util.Set;
 final class RunWatch {
 
     /// The exit codes of violated checks.
-    private static final Set<Long> VIOLATIONS = Set.of(1L, 3L, 4L);
+    private static final Set<Long> VIOLATION_EXIT_CODES = Set.of(1L, 3L, 4L);
 
-    private static final Set<Long> NO_FAILURES = Set.of(0L, 2L);
+    private static final Set<Long> NON_FAILURE_EXIT_CODES = Set.of(0L, 2L);
 
     private final Path log;
     private final String check;
-    private final Set<Long> seen = new HashSet<>();
+    private final Set<Long> seenSeeds = new HashSet<>();
     private long position;
     private long seed;
     private int otherFailures;
@@ -36,7 +36,7 @@ final class RunWatch {
     ///
     /// @return whether there is such a failure
     boolean advance() {
-        var bytes = unread();
+        var bytes = readNewBytes();
         int start = 0;
         for (int end = 0; end < bytes.length; end++) {
             if (bytes[end] == '\n') {
@@ -44,15 +44,16 @@ final class RunWatch {
                         Fields.read(new String(bytes, start, end - start, StandardCharsets.UTF_8));
                 position += end + 1 - start;
                 start = end + 1;
-                if (!seen.add(run.number("seed"))) {
+                if (!seenSeeds.add(run.number("seed"))) {
                     continue;
                 }
                 long exitCode = run.number("exitCode");
-                if (VIOLATIONS.contains(exitCode) && run.text("signature").contains(check)) {
+                if (VIOLATION_EXIT_CODES.contains(exitCode)
+                        && run.text("signature").contains(check)) {
                     seed = run.number("seed");
                     return true;
                 }
-                otherFailures += NO_FAILURES.contains(exitCode) ? 0 : 1;
+                otherFailures += NON_FAILURE_EXIT_CODES.contains(exitCode) ? 0 : 1;
             }
         }
         return false;
@@ -63,7 +64,7 @@ final class RunWatch {
         position = 0;
     }
 
-    private byte[] unread() {
+    private byte[] readNewBytes() {
         if (Files.notExists(log)) {
             return new byte[0];
         }
@@ -80,8 +81,8 @@ final class RunWatch {
         return seed;
     }
 
-    long runs() {
-        return seen.size();
+    long runCount() {
+        return seenSeeds.size();
     }
 
     int otherFailures() {

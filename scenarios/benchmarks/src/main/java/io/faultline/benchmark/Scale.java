@@ -54,13 +54,16 @@ public final class Scale {
         var arguments = new ArrayList<>(List.of(args));
         if (arguments.equals(List.of("million"))) {
             System.exit(
-                    answer(ForkedJvm.ask(MillionShardBenchmark.HEAP, MillionShardBenchmark.class)));
+                    printResult(
+                            ForkedJvm.runForOutput(
+                                    MillionShardBenchmark.HEAP_OPTIONS,
+                                    MillionShardBenchmark.class)));
         }
         if (arguments.equals(List.of("seeds"))) {
-            System.exit(answer(ForkedJvm.ask(SeedCostBenchmark.class)));
+            System.exit(printResult(ForkedJvm.runForOutput(SeedCostBenchmark.class)));
         }
         if (arguments.equals(List.of("warm"))) {
-            System.exit(answer(ForkedJvm.ask(WarmRun.class)));
+            System.exit(printResult(ForkedJvm.runForOutput(WarmRun.class)));
         }
         if (arguments.size() == 2 && arguments.getFirst().equals("start")) {
             StartupBenchmark.measure(Path.of(arguments.getLast()));
@@ -77,7 +80,7 @@ public final class Scale {
         System.exit(new Scale(quick).measure(Path.of(arguments.getFirst())) ? 0 : 1);
     }
 
-    private static int answer(Optional<String> measured) {
+    private static int printResult(Optional<String> measured) {
         measured.ifPresent(System.out::println);
         return measured.isPresent() ? 0 : 1;
     }
@@ -96,10 +99,10 @@ public final class Scale {
         zoneLoss = ZoneLoss.measure();
         failed |= zoneLoss.isEmpty();
         System.out.println(table());
-        goals().forEach(System.out::println);
+        performanceTargets().forEach(System.out::println);
         var after = ForkedJvm.describe();
         System.out.println(after);
-        Files.writeString(folder.resolve("scale.md"), page(before, after));
+        Files.writeString(folder.resolve("scale.md"), markdownPage(before, after));
         Files.writeString(folder.resolve("scale.csv"), csv());
         Files.writeString(folder.resolve("scale.svg"), ScalePlot.svg(curves()));
         return !failed;
@@ -107,7 +110,7 @@ public final class Scale {
 
     private void measure(Cluster cluster) throws IOException, InterruptedException {
         var answer =
-                ForkedJvm.ask(
+                ForkedJvm.runForOutput(
                         Cluster.class,
                         cluster.heartbeats().name(),
                         Integer.toString(cluster.partitions()),
@@ -122,7 +125,7 @@ public final class Scale {
     }
 
     /// Returns the median wall-clock milliseconds per second of virtual time.
-    private OptionalDouble cost(Cluster cluster) {
+    private OptionalDouble medianCostMillis(Cluster cluster) {
         var sorted = costs.getOrDefault(cluster, List.of()).stream().sorted().toList();
         int size = sorted.size();
         return sorted.stream()
@@ -134,39 +137,43 @@ public final class Scale {
 
     /// Returns the median speed as a multiple of real time.
     private OptionalDouble speed(Cluster cluster) {
-        return cost(cluster).stream().map(cost -> MILLIS_PER_SECOND / cost).findFirst();
+        return medianCostMillis(cluster).stream().map(cost -> MILLIS_PER_SECOND / cost).findFirst();
     }
 
-    private List<PerformanceTarget> goals() {
+    private List<PerformanceTarget> performanceTargets() {
         return List.of(
-                realTime(new Cluster(HeartbeatTopology.FULL_MESH, 100), 40),
-                realTime(new Cluster(HeartbeatTopology.RING, 10_000), 10),
-                realTime(new Cluster(HeartbeatTopology.TREE, 10_000), 10),
-                realTime(new Cluster(HeartbeatTopology.VIEWS, 1_000), 1),
-                PerformanceTarget.most(
+                speedTarget(new Cluster(HeartbeatTopology.FULL_MESH, 100), 40),
+                speedTarget(new Cluster(HeartbeatTopology.RING, 10_000), 10),
+                speedTarget(new Cluster(HeartbeatTopology.TREE, 10_000), 10),
+                speedTarget(new Cluster(HeartbeatTopology.VIEWS, 1_000), 1),
+                PerformanceTarget.maximum(
                         "peak heap, " + ZoneLoss.TITLE,
                         4096,
                         "MB",
                         zoneLoss.stream().mapToDouble(ZoneLoss::megabytes).findFirst()));
     }
 
-    private PerformanceTarget realTime(Cluster cluster, double times) {
-        return PerformanceTarget.least(cluster.toString(), times, "× real time", speed(cluster));
+    private PerformanceTarget speedTarget(Cluster cluster, double times) {
+        return PerformanceTarget.minimum(cluster.toString(), times, "× real time", speed(cluster));
     }
 
-    private List<Cluster> measured() {
-        return Cluster.all().stream().filter(cluster -> cost(cluster).isPresent()).toList();
+    private List<Cluster> measuredClusters() {
+        return Cluster.all().stream()
+                .filter(cluster -> medianCostMillis(cluster).isPresent())
+                .toList();
     }
 
     private String table() {
-        return measured().stream()
+        return measuredClusters().stream()
                 .map(cluster ->
                         "| %s | %s | %s | %s |\n"
                                 .formatted(
                                         cluster.partitions(),
                                         cluster.heartbeats(),
-                                        PerformanceTarget.number(cost(cluster).getAsDouble()),
-                                        PerformanceTarget.number(speed(cluster).getAsDouble())))
+                                        PerformanceTarget.formatNumber(
+                                                medianCostMillis(cluster).getAsDouble()),
+                                        PerformanceTarget.formatNumber(
+                                                speed(cluster).getAsDouble())))
                 .collect(
                         Collectors.joining(
                                 "",
@@ -177,14 +184,14 @@ public final class Scale {
     }
 
     private String csv() {
-        return measured().stream()
+        return measuredClusters().stream()
                 .map(cluster ->
                         String.format(
                                 Locale.ROOT,
                                 "%s,%d,%.6f%n",
                                 cluster.heartbeats().name().toLowerCase(Locale.ROOT),
                                 cluster.partitions(),
-                                cost(cluster).getAsDouble()))
+                                medianCostMillis(cluster).getAsDouble()))
                 .collect(
                         Collectors.joining(
                                 "", "heartbeats,partitions,ms_per_virtual_second\n", ""));
@@ -195,16 +202,17 @@ public final class Scale {
                 .map(heartbeats ->
                         new ScalePlot.Curve(
                                 heartbeats.toString(),
-                                measured().stream()
+                                measuredClusters().stream()
                                         .filter(c -> c.heartbeats() == heartbeats)
                                         .map(c ->
                                                 new ScalePlot.Point(
-                                                        c.partitions(), cost(c).getAsDouble()))
+                                                        c.partitions(),
+                                                        medianCostMillis(c).getAsDouble()))
                                         .toList()))
                 .toList();
     }
 
-    private String page(String before, String after) {
+    private String markdownPage(String before, String after) {
         return """
         # Simulation speed by cluster size
 
@@ -235,7 +243,7 @@ public final class Scale {
                 .formatted(
                         table(),
                         zoneLoss(),
-                        goals().stream()
+                        performanceTargets().stream()
                                 .map(PerformanceTarget::toString)
                                 .collect(Collectors.joining("\n")),
                         quick ? "--quick " : "",

@@ -27,7 +27,7 @@ public final class SeedCostBenchmark {
     private static final String SCENARIO = "chaos/random-crash";
     private static final int WARMUP = 400;
     private static final int ROUNDS = 9;
-    private static final int SEEDS_A_ROUND = 40;
+    private static final int SEEDS_PER_ROUND = 40;
 
     private SeedCostBenchmark() {}
 
@@ -36,28 +36,28 @@ public final class SeedCostBenchmark {
         var scenario = new ScenarioParser().parse(Catalogue.load().find(SCENARIO), Map.of());
         long seed = 1;
         for (; seed <= WARMUP; seed++) {
-            beat(run(scenario, seed));
+            runBareHeartbeats(run(scenario, seed));
         }
         var seeds = new ArrayList<Double>();
         var ratios = new ArrayList<Double>();
         for (int round = 0; round < ROUNDS; round++) {
             long events = 0;
             long begin = System.nanoTime();
-            for (int i = 0; i < SEEDS_A_ROUND; i++) {
+            for (int i = 0; i < SEEDS_PER_ROUND; i++) {
                 events += run(scenario, seed++);
             }
             long between = System.nanoTime();
-            for (int i = 0; i < SEEDS_A_ROUND; i++) {
-                beat(events / SEEDS_A_ROUND);
+            for (int i = 0; i < SEEDS_PER_ROUND; i++) {
+                runBareHeartbeats(events / SEEDS_PER_ROUND);
             }
             long end = System.nanoTime();
-            seeds.add((between - begin) / 1e6 / SEEDS_A_ROUND);
+            seeds.add((between - begin) / 1e6 / SEEDS_PER_ROUND);
             ratios.add((double) (between - begin) / (end - between));
             System.err.printf(
                     Locale.ROOT,
                     "%.2f ms a seed of %d events, %.2f times as many bare events%n",
                     seeds.getLast(),
-                    events / SEEDS_A_ROUND,
+                    events / SEEDS_PER_ROUND,
                     ratios.getLast());
         }
         System.out.printf(
@@ -80,7 +80,7 @@ public final class SeedCostBenchmark {
     }
 
     /// Runs the given number of bare heartbeat events.
-    private static void beat(long events) {
+    private static void runBareHeartbeats(long events) {
         var simulation =
                 new Simulation(
                         new Simulation.Settings(1, events, "nothing that is to be repeated"));
@@ -103,7 +103,7 @@ public final class SeedCostBenchmark {
         private static final Exponential JITTER = new Exponential(LATENCY);
 
         private final Heart[] hearts;
-        private final long[] heard = new long[12];
+        private final long[] lastHeartbeatTimes = new long[12];
         private RandomStream random;
 
         Heart(Heart[] hearts) {
@@ -120,7 +120,7 @@ public final class SeedCostBenchmark {
         }
 
         public void hear(int index) {
-            heard[index] = Kronos.currentTime();
+            lastHeartbeatTimes[index] = Kronos.currentTime();
         }
     }
 }

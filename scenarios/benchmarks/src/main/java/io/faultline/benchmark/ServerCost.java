@@ -22,9 +22,9 @@ public final class ServerCost {
     private static final double TICKS_PER_SECOND = 100;
 
     /// The fields `utime` to `cstime` of `/proc/PID/stat`, counted after the command's name.
-    private static final int FIRST_TIME = 11;
+    private static final int FIRST_CPU_TIME_FIELD = 11;
 
-    private static final int TIMES = 4;
+    private static final int CPU_TIME_FIELD_COUNT = 4;
 
     private ServerCost() {}
 
@@ -42,8 +42,8 @@ public final class ServerCost {
                 real.add(secondsPerSeed(withSubstitute(fixed, "never")));
                 substitute.add(secondsPerSeed(withSubstitute(fixed, "always")));
             }
-            var one = warm(real);
-            var other = warm(substitute);
+            var one = sortedWarmRounds(real);
+            var other = sortedWarmRounds(substitute);
             System.out.printf(
                     Locale.ROOT,
                     "%-12s real %s  substitute %s  ratio %.2f%n",
@@ -83,7 +83,9 @@ public final class ServerCost {
             var stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
             var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
             ticks +=
-                    IntStream.range(FIRST_TIME, FIRST_TIME + TIMES)
+                    IntStream.range(
+                                    FIRST_CPU_TIME_FIELD,
+                                    FIRST_CPU_TIME_FIELD + CPU_TIME_FIELD_COUNT)
                             .mapToLong(i -> Long.parseLong(fields[i]))
                             .sum();
         }
@@ -91,7 +93,7 @@ public final class ServerCost {
     }
 
     /// The sorted rounds, without the first.
-    private static List<Double> warm(List<Double> rounds) {
+    private static List<Double> sortedWarmRounds(List<Double> rounds) {
         return rounds.stream().skip(1).sorted().toList();
     }
 

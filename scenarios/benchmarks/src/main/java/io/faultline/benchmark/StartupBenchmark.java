@@ -19,13 +19,13 @@ final class StartupBenchmark {
 
     private static final String SCENARIO = "three-regions";
     private static final int ROUNDS = 31;
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final Path script;
     private final Path folder;
 
     /// Seconds from the start of a process.
-    private record Times(double firstLine, double end) {}
+    private record Times(double firstLineSeconds, double exitSeconds) {}
 
     private StartupBenchmark(Path script, Path folder) {
         this.script = script;
@@ -48,11 +48,11 @@ final class StartupBenchmark {
         var named = new ArrayList<Times>();
         var filed = new ArrayList<Times>();
         for (int round = 0; round < ROUNDS; round++) {
-            versions.add(time("version").end);
+            versions.add(time("version").exitSeconds);
             named.add(time("run", SCENARIO));
             filed.add(time("run", file));
         }
-        row("version", versions, versions);
+        printRow("version", versions, versions);
         print("run " + SCENARIO, named, versions);
         print("run " + file, filed, versions);
     }
@@ -74,17 +74,22 @@ final class StartupBenchmark {
                 throw new IOException(
                         String.join(" ", command) + " ended with " + process.exitValue());
             }
-            return new Times((firstLine - begin) / NANOS, (System.nanoTime() - begin) / NANOS);
+            return new Times(
+                    (firstLine - begin) / NANOS_PER_SECOND,
+                    (System.nanoTime() - begin) / NANOS_PER_SECOND);
         }
     }
 
     private static void print(String command, List<Times> times, List<Double> versions) {
-        row(command + ", verdict", times.stream().map(Times::firstLine).toList(), versions);
-        row(command + ", end", times.stream().map(Times::end).toList(), versions);
+        printRow(
+                command + ", verdict",
+                times.stream().map(Times::firstLineSeconds).toList(),
+                versions);
+        printRow(command + ", end", times.stream().map(Times::exitSeconds).toList(), versions);
     }
 
     /// The ratio is the median of those within each round.
-    private static void row(String what, List<Double> seconds, List<Double> versions) {
+    private static void printRow(String what, List<Double> seconds, List<Double> versions) {
         var ratios = IntStream.range(0, ROUNDS).mapToObj(i -> seconds.get(i) / versions.get(i));
         System.out.printf(
                 Locale.ROOT,

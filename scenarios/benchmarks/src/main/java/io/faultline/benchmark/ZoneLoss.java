@@ -26,7 +26,7 @@ record ZoneLoss(double seconds, long events, double megabytes) {
 
     /// Asks a new JVM with 4 GB; empty if an expectation was not met, or if that was not enough.
     static Optional<ZoneLoss> measure() throws IOException, InterruptedException {
-        return ForkedJvm.ask(ZoneLoss.class)
+        return ForkedJvm.runForOutput(ZoneLoss.class)
                 .map(answer -> answer.split(" "))
                 .map(words ->
                         new ZoneLoss(

@@ -24,7 +24,7 @@ final class ConsolePage {
     /// @param output a line `…` stands for any lines
     record Command(String line, int exitCode, String output) implements Step {
 
-        boolean shows(String printed) {
+        boolean matchesOutput(String printed) {
             var pattern =
                     output.lines()
                             .map(it ->

@@ -55,7 +55,7 @@ class DocumentedCommandsTest {
     @Execution(ExecutionMode.CONCURRENT)
     @ValueSource(strings = {"README.md", "docs/guide/applications.md"})
     void everyCommandEndsWithItsExitCode(String page, @TempDir Path checkout) throws Exception {
-        link(checkout);
+        linkLauncherAndDocs(checkout);
         var commands =
                 COMMAND.matcher(Files.readString(ROOT.resolve(page)))
                         .results()
@@ -175,14 +175,14 @@ class DocumentedCommandsTest {
     @Test
     void anOmissionStandsForWholeLinesAndAllOtherLinesMustBeEqual() {
         var command = new ConsolePage.Command("", 0, "first\n…\nlast\n");
-        assertThat(command.shows("first\nlast\n")).isTrue();
-        assertThat(command.shows("first \nsecond\nthird\nlast\n")).isTrue();
-        assertThat(command.shows("first\nnot last\n")).isFalse();
-        assertThat(command.shows("first\nlast\nmore\n")).isFalse();
+        assertThat(command.matchesOutput("first\nlast\n")).isTrue();
+        assertThat(command.matchesOutput("first \nsecond\nthird\nlast\n")).isTrue();
+        assertThat(command.matchesOutput("first\nnot last\n")).isFalse();
+        assertThat(command.matchesOutput("first\nlast\nmore\n")).isFalse();
     }
 
     private static void replay(String page, Path checkout) throws Exception {
-        link(checkout);
+        linkLauncherAndDocs(checkout);
         var steps = ConsolePage.steps(Files.readString(ROOT.resolve("docs/guide/" + page + ".md")));
         assertThat(steps).hasAtLeastOneElementOfType(ConsolePage.Command.class);
         for (var step : steps) {
@@ -191,7 +191,7 @@ class DocumentedCommandsTest {
                         Files.writeString(checkout.resolve(name), content);
                 case ConsolePage.Command command -> {
                     var printed = run(command.line(), command.exitCode(), checkout);
-                    assertThat(command.shows(printed))
+                    assertThat(command.matchesOutput(printed))
                             .as(
                                     "%s: %s%nshows:%n%s%nprints:%n%s",
                                     page, command.line(), command.output(), printed)
@@ -201,7 +201,7 @@ class DocumentedCommandsTest {
         }
     }
 
-    private static void link(Path checkout) throws IOException {
+    private static void linkLauncherAndDocs(Path checkout) throws IOException {
         Files.createSymbolicLink(checkout.resolve("faultline"), installed.resolve("faultline"));
         Files.createSymbolicLink(checkout.resolve("docs"), ROOT.resolve("docs"));
     }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 /// What the archive promises once it is unpacked.
 class InstalledTest {
 
-    private static final int CANNOT_WRITE = 74;
+    private static final int WRITE_ERROR_EXIT_CODE = 74;
 
     private final Map<String, String> environment =
             new HashMap<>(
@@ -44,14 +44,14 @@ class InstalledTest {
 
     @Test
     void theLauncherRunsInAnyDirectoryAndLeavesTheInstallationUnchanged() throws Exception {
-        var before = files();
+        var before = modificationTimes();
         var working = Files.createDirectory(folder.resolve("elsewhere"));
         var example = home.resolve("example.yaml").toString();
         var said = output(working, home.resolve("faultline").toString(), "run", example);
         assertThat(said).startsWith("HELD  example").contains("results: out/example/");
         var report = said.replaceFirst("(?s).*results: ", "").strip();
         assertThat(working.resolve(report)).isNotEmptyFile();
-        assertThat(files()).isEqualTo(before);
+        assertThat(modificationTimes()).isEqualTo(before);
     }
 
     @Test
@@ -63,16 +63,16 @@ class InstalledTest {
         environment.put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
         environment.remove("CI");
         output(folder, home.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
-        processesAbout(stored).forEach(process -> process.onExit().join());
+        processesMentioning(stored).forEach(process -> process.onExit().join());
         assertThat(stored).isNotEmptyFile();
         assertThat(earlier).doesNotExist();
         output(folder, home.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
-        assertThat(processesAbout(stored)).isEmpty();
+        assertThat(processesMentioning(stored)).isEmpty();
 
         // The JVM takes the stored classes wherever the jars are now.
         var moved = Files.move(home, folder.resolve("moved"));
         output(folder, moved.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
-        processesAbout(stored).forEach(process -> process.onExit().join());
+        processesMentioning(stored).forEach(process -> process.onExit().join());
     }
 
     /// With the caches, a declared client runs in the linked JDK, and the shell alone in the
@@ -110,7 +110,7 @@ class InstalledTest {
         environment.remove("CI");
 
         var first = output(project, "sh", "-c", "umask 077; export LC_ALL=C; " + run);
-        processesAbout(stored).forEach(process -> process.onExit().join());
+        processesMentioning(stored).forEach(process -> process.onExit().join());
 
         try (var ready =
                 Files.find(folder.resolve("cache"), 3, (file, _) -> file.endsWith("ready"))) {
@@ -126,12 +126,12 @@ class InstalledTest {
     @Tag("slow")
     @Tag("commands")
     void anUnprivilegedRunInAReadOnlyDirectoryWritesResultsToTheTempDirectory() throws Exception {
-        var before = files();
+        var before = modificationTimes();
         var locked = Files.createDirectory(folder.resolve("locked"));
         var temporary = Files.createDirectory(folder.resolve("temporary"));
-        permit(folder, "rwxr-xr-x");
-        permit(locked, "r-xr-xr-x");
-        permit(temporary, "rwxrwxrwx");
+        setPermissions(folder, "rwxr-xr-x");
+        setPermissions(locked, "r-xr-xr-x");
+        setPermissions(temporary, "rwxrwxrwx");
         environment.put("FAULTLINE_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
         var command = new ArrayList<String>();
         if ("root".equals(System.getProperty("user.name"))) {
@@ -143,10 +143,10 @@ class InstalledTest {
 
         assertThat(said).startsWith("HELD  three-regions").contains("results: " + temporary);
         assertThat(Path.of(said.replaceFirst("(?s).*results: ", "").strip())).isNotEmptyFile();
-        assertThat(files()).isEqualTo(before);
+        assertThat(modificationTimes()).isEqualTo(before);
     }
 
-    private static void permit(Path folder, String permissions) throws IOException {
+    private static void setPermissions(Path folder, String permissions) throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(permissions));
     }
 
@@ -156,10 +156,10 @@ class InstalledTest {
     void anUnwritableOutputDirectoryIsAnErrorThatSuggestsTheOutOption() throws Exception {
         Files.writeString(folder.resolve("out"), "in the way");
         var run = start(folder, home.resolve("faultline").toString(), "run", "three-regions");
-        assertThat(said(run))
+        assertThat(readOutput(run))
                 .startsWith("faultline: cannot write ")
                 .endsWith("; choose another directory with --out\n");
-        assertThat(run.waitFor()).isEqualTo(CANNOT_WRITE);
+        assertThat(run.waitFor()).isEqualTo(WRITE_ERROR_EXIT_CODE);
     }
 
     @Test
@@ -232,7 +232,7 @@ class InstalledTest {
         var jdk = folder.resolve("jdk");
         var java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
-        permit(Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"), "rwxr-xr-x");
+        setPermissions(Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"), "rwxr-xr-x");
         environment.put("FAULTLINE_JAVA_HOME", jdk.toString());
         var command = new ArrayList<>(List.of(arguments));
         command.addFirst(home.resolve("faultline").toString());
@@ -251,7 +251,7 @@ class InstalledTest {
     }
 
     /// All that is in the folder of the installation, with the time of its last change.
-    private Map<Path, String> files() throws IOException {
+    private Map<Path, String> modificationTimes() throws IOException {
         var files = new TreeMap<Path, String>();
         try (var all = Files.walk(home)) {
             for (var file : (Iterable<Path>) all::iterator) {
@@ -261,7 +261,7 @@ class InstalledTest {
         return files;
     }
 
-    private static List<ProcessHandle> processesAbout(Path file) {
+    private static List<ProcessHandle> processesMentioning(Path file) {
         return ProcessHandle.allProcesses()
                 .filter(process ->
                         process.info().commandLine().orElse("").contains(file.toString()))
@@ -271,12 +271,12 @@ class InstalledTest {
     /// What a command prints; it must succeed.
     private String output(Path working, String... command) throws Exception {
         var process = start(working, command);
-        var said = said(process);
+        var said = readOutput(process);
         assertThat(process.waitFor()).as(said).isZero();
         return said;
     }
 
-    private static String said(Process process) throws IOException {
+    private static String readOutput(Process process) throws IOException {
         try (var out = process.getInputStream()) {
             return new String(out.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /// accounts, and sometimes reads all balances, whose total must stay constant.
 final class BankMix implements OperationMix {
 
-    private static final int LARGEST_AMOUNT = 5;
+    private static final int MAX_AMOUNT = 5;
     private static final int CALLS_PER_READ = 5;
 
     private final UniqueIds ids;
@@ -53,7 +53,7 @@ final class BankMix implements OperationMix {
         int index = random.nextInt(accounts.size());
         var from = accounts.get(index);
         var to = accounts.get((index + random.nextInt(1, accounts.size())) % accounts.size());
-        var amount = Integer.toString(1 + random.nextInt(LARGEST_AMOUNT));
+        var amount = Integer.toString(1 + random.nextInt(MAX_AMOUNT));
         session.call(
                 String.join(" ", "transfer", ids.client(), from, to, amount),
                 transfer,
@@ -76,12 +76,12 @@ final class BankMix implements OperationMix {
                 balances,
                 List.of(server),
                 Map.of(),
-                this::numbers);
+                this::extractBalances);
     }
 
-    private String numbers(List<String> response) throws RequestException {
+    private String extractBalances(List<String> response) throws RequestException {
         var values = balances.values(response);
-        if (values.isEmpty() && !response.stream().allMatch(balances.shape()::fits)) {
+        if (values.isEmpty() && !response.stream().allMatch(balances.shape()::matches)) {
             throw RequestException.unreadable(
                     "'balances' must return numbers; got "
                             + RequestException.quote(response.getFirst()));

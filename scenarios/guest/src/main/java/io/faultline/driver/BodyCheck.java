@@ -13,14 +13,15 @@ import java.util.Map;
 /// outcome of the request is unknown.
 final class BodyCheck {
 
-    private static final List<String> WRITES =
+    private static final List<String> WRITE_OPERATIONS =
             List.of("write", "append", "transfer", "transaction");
 
     /// The first successful body of each kind of write; looked up, never iterated.
-    private final Map<String, String> usual = new HashMap<>();
+    private final Map<String, String> firstSuccessBodies = new HashMap<>();
 
     /// @param account the request and its status
-    void require(String account, String body, DriverArguments request) throws RequestException {
+    void requireSuccess(String account, String body, DriverArguments request)
+            throws RequestException {
         var condition = request.optional("ok");
         if (condition.isPresent()) {
             if (!selectsValue(condition.get(), body, isWrite(request))) {
@@ -33,7 +34,7 @@ final class BodyCheck {
         var operation = request.text("operation");
         if (isWrite(request)
                 ? isErrorOfWrite(operation, body, request)
-                : isWholeList(request) && ErrorBody.isErrorOfRead(body)) {
+                : isWholeList(request) && ErrorBody.isReadError(body)) {
             throw failure(
                     "%s with an error in its body, %s%s"
                             .formatted(
@@ -54,11 +55,11 @@ final class BodyCheck {
     }
 
     private boolean isErrorOfWrite(String operation, String body, DriverArguments request) {
-        if (ErrorBody.isErrorOfWrite(
+        if (ErrorBody.isWriteError(
                 body, request.optional("json").or(() -> request.optional("body")).orElse(""))) {
             return true;
         }
-        var first = usual.computeIfAbsent(operation, _ -> body);
+        var first = firstSuccessBodies.computeIfAbsent(operation, _ -> body);
         return ErrorBody.hasErrorCode(body) && !ErrorBody.hasErrorCode(first)
                 || isMarkup(body) && !isMarkup(first);
     }
@@ -94,6 +95,6 @@ final class BodyCheck {
     }
 
     private static boolean isWrite(DriverArguments request) {
-        return WRITES.contains(request.text("operation"));
+        return WRITE_OPERATIONS.contains(request.text("operation"));
     }
 }

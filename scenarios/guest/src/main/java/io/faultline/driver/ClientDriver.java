@@ -20,48 +20,52 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// works, sends load, and reads the final state during the verify phase.
 public final class ClientDriver {
 
-    private static final Duration POLL = Duration.ofMillis(250);
-    private static final Duration RETRY = Duration.ofMillis(500);
-    private static final int CONNECT_MILLIS = 2000;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
     /// More sessions than this look at the phase less often, so that idle ones cost nothing.
     private static final int SESSIONS_PER_POLL = 16;
 
     /// The final state is read several times, so that lagging replicas can be compared.
-    private static final int FINAL_ROUNDS = 4;
+    private static final int FINAL_READ_ROUNDS = 4;
 
     private final DriverArguments settings;
     private final boolean isRestart = RunPhase.CHAOS.hasBegun();
     private final OperationMix mix;
     private final Optional<VariedLoad> load;
-    private final Duration sessionPoll;
+    private final Duration sessionPollInterval;
 
     /// The earliest time of the next final write; empty before the first.
-    private OptionalLong nextProbe = OptionalLong.empty();
+    private OptionalLong nextProbeNanos = OptionalLong.empty();
 
     private ClientDriver(DriverArguments settings) throws GeneralSecurityException {
         this.settings = settings;
-        sessionPoll =
-                POLL.multipliedBy(Math.ceilDiv(settings.number("concurrency"), SESSIONS_PER_POLL));
+        sessionPollInterval =
+                POLL_INTERVAL.multipliedBy(
+                        Math.ceilDiv(settings.number("concurrency"), SESSIONS_PER_POLL));
         // A restarted client cannot tell how much of the profile has passed.
         load = settings.optional("load").filter(_ -> !isRestart).map(VariedLoad::new);
         var http =
-                settings.has("http")
+                settings.hasSection("http")
                         ? new HttpTransport(
-                                settings.below("http"),
-                                new SessionSetup(settings.below("setup"), isRestart))
+                                settings.section("http"),
+                                new SessionSetup(settings.section("setup"), isRestart))
                         : null;
-        var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
-        var sql = settings.has("sql") ? new SqlTransport(settings.below("sql")) : null;
-        var redis = settings.has("redis") ? redis(settings.below("redis")) : null;
-        var mongoDb = settings.has("mongodb") ? mongoDb(settings.below("mongodb")) : null;
+        var kafka = settings.hasSection("kafka") ? kafkaTransport(settings.section("kafka")) : null;
+        var sql = settings.hasSection("sql") ? new SqlTransport(settings.section("sql")) : null;
+        var redis = settings.hasSection("redis") ? redisTransport(settings.section("redis")) : null;
+        var mongoDb =
+                settings.hasSection("mongodb")
+                        ? mongoDbTransport(settings.section("mongodb"))
+                        : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
         for (var name : settings.words("operations")) {
-            var request = settings.below(name);
+            var request = settings.section(name);
             var other =
                     request.optional("topic").isPresent()
                             ? kafka
-                            : request.has("command")
+                            : request.hasSection("command")
                                     ? redis
                                     : request.optional("collection").isPresent() ? mongoDb : sql;
             endpoints.put(
@@ -91,17 +95,17 @@ public final class ClientDriver {
     }
 
     /// Kafka's classes are on the class path only if the client uses them.
-    private static Transport kafka(DriverArguments settings) {
+    private static Transport kafkaTransport(DriverArguments settings) {
         return new KafkaTransport(settings);
     }
 
     /// Likewise for Jedis.
-    private static Transport redis(DriverArguments settings) {
+    private static Transport redisTransport(DriverArguments settings) {
         return new RedisTransport(settings);
     }
 
     /// Likewise for MongoDB's driver.
-    private static Transport mongoDb(DriverArguments settings) {
+    private static Transport mongoDbTransport(DriverArguments settings) {
         return new MongoDbTransport(settings);
     }
 
@@ -118,26 +122,26 @@ public final class ClientDriver {
             driver.sendLoad();
         }
         while (!RunPhase.VERIFY.hasBegun()) {
-            Thread.sleep(POLL);
+            Thread.sleep(POLL_INTERVAL);
         }
         driver.readFinalState();
     }
 
     private void awaitService() throws InterruptedException {
         var session = new ClientSession("setup", 0);
-        for (var reported = ""; true; Thread.sleep(RETRY)) {
+        for (var reported = ""; true; Thread.sleep(RETRY_DELAY)) {
             try {
-                connect(settings.below("http"));
-                connect(settings.below("kafka"));
+                connect(settings.section("http"));
+                connect(settings.section("kafka"));
                 mix.prepare(session);
-                ClientSession.announce(Status.READY, "");
+                ClientSession.reportStatus(Status.READY, "");
                 return;
             } catch (RequestException e) {
                 if (!e.getMessage().equals(reported)) {
                     reported = e.getMessage();
                     boolean isDown = e.reason() == RequestException.Cause.UNAVAILABLE;
                     var status = isDown ? Status.WAITING : Status.MISCONFIGURED;
-                    ClientSession.announce(status, e.logText());
+                    ClientSession.reportStatus(status, e.logText());
                 }
             }
         }
@@ -146,7 +150,9 @@ public final class ClientDriver {
     private static void connect(DriverArguments service) throws RequestException {
         for (var host : service.words("hosts")) {
             try (var socket = new Socket()) {
-                socket.connect(new InetSocketAddress(host, service.number("port")), CONNECT_MILLIS);
+                socket.connect(
+                        new InetSocketAddress(host, service.number("port")),
+                        CONNECT_TIMEOUT_MILLIS);
             } catch (IOException e) {
                 throw new RequestException(
                         "cannot connect to %s:%s: %s"
@@ -164,7 +170,7 @@ public final class ClientDriver {
                     idle.isEmpty()
                             ? new ClientSession(Integer.toString(++count), count)
                             : idle.remove();
-            start(
+            startThread(
                     "session-" + session.name(),
                     () -> {
                         step(session);
@@ -179,7 +185,7 @@ public final class ClientDriver {
 
         for (int i = 1; i <= concurrency; i++) {
             var session = new ClientSession(Integer.toString(i), i);
-            start("session-" + i, () -> sendLoad(session, meanNanos));
+            startThread("session-" + i, () -> sendLoad(session, meanNanos));
         }
     }
 
@@ -187,19 +193,19 @@ public final class ClientDriver {
     /// response begins right after it, and there is no backlog.
     private void sendLoad(ClientSession session, double meanNanos) throws InterruptedException {
         long began = System.nanoTime();
-        while (awaitTurn(
+        while (awaitNextOperation(
                 began + (long) (meanNanos * ThreadLocalRandom.current().nextExponential()))) {
             began = System.nanoTime();
             step(session);
         }
         if (settings.optional("probes").isPresent()) {
-            probe(session);
+            probeWrite(session);
         }
     }
 
     /// Writes until it succeeds, which shows that writes work again after the faults. It does not
     /// begin during the final reads, which need a settled state.
-    private void probe(ClientSession session) throws InterruptedException {
+    private void probeWrite(ClientSession session) throws InterruptedException {
         awaitProbeTurn();
         boolean isDone = RunPhase.VERIFY.hasBegun();
         while (!isDone) {
@@ -207,7 +213,7 @@ public final class ClientDriver {
                 mix.write(session);
                 isDone = true;
             } catch (RequestException _) {
-                Thread.sleep(RETRY);
+                Thread.sleep(RETRY_DELAY);
                 awaitProbeTurn();
             }
         }
@@ -217,14 +223,14 @@ public final class ClientDriver {
     /// exceed it, because each waits before it retries.
     private void awaitProbeTurn() throws InterruptedException {
         long interval = (long) (1e9 / Double.parseDouble(settings.text("rate")));
-        if (settings.number("concurrency") <= RETRY.toNanos() / Math.max(1, interval)) {
+        if (settings.number("concurrency") <= RETRY_DELAY.toNanos() / Math.max(1, interval)) {
             return;
         }
         long wait;
         synchronized (this) {
             long now = System.nanoTime();
-            wait = Math.max(0, nextProbe.orElse(now) - now);
-            nextProbe = OptionalLong.of(now + wait + interval);
+            wait = Math.max(0, nextProbeNanos.orElse(now) - now);
+            nextProbeNanos = OptionalLong.of(now + wait + interval);
         }
         if (wait > 0) {
             Thread.sleep(Duration.ofNanos(wait));
@@ -239,10 +245,11 @@ public final class ClientDriver {
         }
     }
 
-    private boolean awaitTurn(long due) throws InterruptedException {
+    private boolean awaitNextOperation(long due) throws InterruptedException {
         return load.isPresent()
                 ? load.get()
-                        .awaitUnlessQuiet(Duration.ofNanos(due - System.nanoTime()), sessionPoll)
+                        .awaitUnlessQuiet(
+                                Duration.ofNanos(due - System.nanoTime()), sessionPollInterval)
                 : awaitUnlessQuiet(due);
     }
 
@@ -252,7 +259,7 @@ public final class ClientDriver {
             if (left <= 0) {
                 return true;
             }
-            Thread.sleep(Duration.ofNanos(Math.min(left, sessionPoll.toNanos())));
+            Thread.sleep(Duration.ofNanos(Math.min(left, sessionPollInterval.toNanos())));
         }
         return false;
     }
@@ -263,26 +270,27 @@ public final class ClientDriver {
         for (int i = 0; i < reads.size(); i++) {
             var read = reads.get(i);
             var session = new ClientSession("final", i);
-            start("final-read-" + (i + 1), () -> repeat(read, session, left));
+            startThread("final-read-" + (i + 1), () -> repeatFinalRead(read, session, left));
         }
     }
 
-    private void repeat(OperationMix.Action read, ClientSession session, AtomicInteger left)
+    private void repeatFinalRead(
+            OperationMix.Action read, ClientSession session, AtomicInteger left)
             throws InterruptedException {
         boolean hasSucceeded = false;
         while (true) {
             try {
                 read.run(session);
                 if (!hasSucceeded && left.decrementAndGet() == 0) {
-                    ClientSession.announce(Status.DONE, "");
+                    ClientSession.reportStatus(Status.DONE, "");
                 }
                 hasSucceeded = true;
-                Thread.sleep(settings.duration("verify").dividedBy(FINAL_ROUNDS));
+                Thread.sleep(settings.duration("verify").dividedBy(FINAL_READ_ROUNDS));
             } catch (RequestException e) {
                 if (!hasSucceeded) {
-                    ClientSession.announce(Status.UNREAD, e.logText());
+                    ClientSession.reportStatus(Status.UNREAD, e.logText());
                 }
-                Thread.sleep(RETRY);
+                Thread.sleep(RETRY_DELAY);
             }
         }
     }
@@ -292,7 +300,7 @@ public final class ClientDriver {
         void run() throws InterruptedException;
     }
 
-    private static void start(String name, Loop loop) {
+    private static void startThread(String name, Loop loop) {
         var thread =
                 new Thread(
                         () -> {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// operation history from these lines.
 final class ClientSession {
 
-    private static final AtomicInteger CALLS = new AtomicInteger();
+    private static final AtomicInteger CALL_COUNTER = new AtomicInteger();
 
     /// Turns a response into the result of a call.
     @FunctionalInterface
@@ -26,11 +26,11 @@ final class ClientSession {
     }
 
     private final String name;
-    private int turn;
+    private int nextServerIndex;
 
-    ClientSession(String name, int turn) {
+    ClientSession(String name, int nextServerIndex) {
         this.name = name;
-        this.turn = turn;
+        this.nextServerIndex = nextServerIndex;
     }
 
     String name() {
@@ -55,16 +55,18 @@ final class ClientSession {
             Map<String, String> values,
             Decoder decoder)
             throws RequestException, InterruptedException {
-        var id = begin(what);
+        var id = beginCall(what);
         boolean isRefused = true;
-        for (int left = endpoint.transport().retries(); true; left--) {
+        for (int left = endpoint.transport().maxRetries(); true; left--) {
             try {
-                var server = servers.get(Math.floorMod(turn++, servers.size()));
+                var server = servers.get(Math.floorMod(nextServerIndex++, servers.size()));
                 report(endpoint, new AttemptSent(id, server));
                 var answer = endpoint.exchange(server, values);
                 var result = decoder.decode(answer.documents());
-                report(endpoint, new AttemptEnded(id, false, answer.account().replace('\n', ' ')));
-                var verb = endpoint.request().has("save") ? " was assigned " : " returned ";
+                report(
+                        endpoint,
+                        new AttemptEnded(id, false, answer.description().replace('\n', ' ')));
+                var verb = endpoint.request().hasSection("save") ? " was assigned " : " returned ";
                 System.out.println(("call " + id + verb + result).stripTrailing());
 
                 return result;
@@ -72,21 +74,21 @@ final class ClientSession {
                 report(endpoint, new AttemptEnded(id, e.isRefused(), e.getMessage()));
                 isRefused &= e.isRefused();
                 if (e.reason() == RequestException.Cause.UNREADABLE) {
-                    announce(Status.MISREAD, e.logText());
+                    reportStatus(Status.MISREAD, e.logText());
                 }
                 if (left == 0 || !isRefused && !endpoint.isRepeatable()) {
-                    fail(id, isRefused, e);
+                    failCall(id, isRefused, e);
                     throw e;
                 }
                 if (!isRefused && endpoint.overwrites()) {
-                    fail(id, false, e);
-                    id = begin(what);
+                    failCall(id, false, e);
+                    id = beginCall(what);
                     isRefused = true;
                 } else {
                     System.out.println("retrying %s (%s): %s".formatted(id, what, e.logText()));
                 }
                 var transport = endpoint.transport();
-                Thread.sleep(transport.retryDelays().after(transport.retries() - left + 1));
+                Thread.sleep(transport.retryDelays().after(transport.maxRetries() - left + 1));
             }
         }
     }
@@ -98,7 +100,7 @@ final class ClientSession {
     }
 
     /// Prints the client's status for the log, and reports it to the simulator.
-    static void announce(Status status, String reason) {
+    static void reportStatus(Status status, String reason) {
         var label =
                 switch (status) {
                     case WAITING -> "not ready: ";
@@ -112,13 +114,13 @@ final class ClientSession {
         new ClientStatus(status, reason).send();
     }
 
-    private String begin(String what) {
-        var id = name + "." + CALLS.incrementAndGet();
+    private String beginCall(String what) {
+        var id = name + "." + CALL_COUNTER.incrementAndGet();
         System.out.println("call " + id + ": " + what);
         return id;
     }
 
-    private static void fail(String id, boolean isRefused, RequestException failure) {
+    private static void failCall(String id, boolean isRefused, RequestException failure) {
         System.out.println(
                 "call "
                         + id

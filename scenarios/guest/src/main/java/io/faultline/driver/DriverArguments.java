@@ -19,7 +19,7 @@ record DriverArguments(Map<String, String> values) {
         return new DriverArguments(values);
     }
 
-    DriverArguments below(String section) {
+    DriverArguments section(String section) {
         var below = new LinkedHashMap<String, String>();
         values.forEach((key, value) -> {
             if (key.startsWith(section + ".")) {
@@ -35,8 +35,8 @@ record DriverArguments(Map<String, String> values) {
         return new DriverArguments(changed);
     }
 
-    boolean has(String section) {
-        return !below(section).values.isEmpty();
+    boolean hasSection(String section) {
+        return !section(section).values.isEmpty();
     }
 
     Optional<String> optional(String key) {

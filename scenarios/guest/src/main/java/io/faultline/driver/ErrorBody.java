@@ -17,15 +17,15 @@ import javax.xml.stream.XMLStreamException;
 final class ErrorBody {
 
     /// Every error has one of these words, so most bodies need not be parsed.
-    private static final Pattern HINT =
+    private static final Pattern ERROR_KEYWORDS =
             Pattern.compile(
                     "(?i)err|fail|fault|fatal|exception|false|code\"|\"status\"|\"ok\"|\"success\"");
 
-    private static final Pattern TEXT =
+    private static final Pattern PLAIN_TEXT_ERROR =
             Pattern.compile("(?i)\"?(err(or)?|fail(ed|ure)?|fatal|exception)\\b");
 
     /// Field names are compared in lower case, without `_` and `-`.
-    private static final Set<String> ERRORS =
+    private static final Set<String> ERROR_FIELDS =
             Set.of(
                     "error",
                     "errors",
@@ -37,14 +37,17 @@ final class ErrorBody {
                     "exception",
                     "fault");
 
-    private static final Set<String> MESSAGES = Set.of("errormessage", "errormsg", "errmsg");
-    private static final Set<String> FLAGS = Set.of("ok", "success", "succeeded", "acknowledged");
-    private static final Set<String> STATES = Set.of("status", "result", "outcome");
-    private static final Set<String> FAILED = Set.of("error", "fail", "failed", "failure");
-    private static final Set<String> FINE = Set.of("", "0", "ok", "success", "none", "false");
-    private static final Set<String> CODES = Set.of("code", "status", "statuscode");
-    private static final int LOWEST_STATUS = 400;
-    private static final int HIGHEST_STATUS = 599;
+    private static final Set<String> ERROR_MESSAGE_FIELDS =
+            Set.of("errormessage", "errormsg", "errmsg");
+    private static final Set<String> SUCCESS_FLAG_FIELDS =
+            Set.of("ok", "success", "succeeded", "acknowledged");
+    private static final Set<String> STATUS_FIELDS = Set.of("status", "result", "outcome");
+    private static final Set<String> FAILURE_VALUES = Set.of("error", "fail", "failed", "failure");
+    private static final Set<String> NO_ERROR_VALUES =
+            Set.of("", "0", "ok", "success", "none", "false");
+    private static final Set<String> CODE_FIELDS = Set.of("code", "status", "statuscode");
+    private static final int MIN_ERROR_STATUS = 400;
+    private static final int MAX_ERROR_STATUS = 599;
 
     /// The depth of `Envelope/Body/Fault` in SOAP. XML-RPC has `methodResponse/fault`.
     private static final int FAULT_DEPTH = 3;
@@ -53,15 +56,15 @@ final class ErrorBody {
 
     /// Whether the response to a read reports an error. Only its top level counts, because the rest
     /// is the user's data.
-    static boolean isErrorOfRead(String body) {
-        return HINT.matcher(body).find() && hasError(ResponseShape.fields(body), "");
+    static boolean isReadError(String body) {
+        return ERROR_KEYWORDS.matcher(body).find() && hasError(ResponseShape.fields(body), "");
     }
 
     /// Whether the response to a write reports an error.
     ///
     /// @param request the content of the request; a field that the response repeats is data
-    static boolean isErrorOfWrite(String body, String request) {
-        if (!HINT.matcher(body).find()) {
+    static boolean isWriteError(String body, String request) {
+        if (!ERROR_KEYWORDS.matcher(body).find()) {
             return false;
         }
         var text = body.strip();
@@ -74,20 +77,20 @@ final class ErrorBody {
                     batch.stream()
                             .anyMatch(it ->
                                     it instanceof Map<?, ?> fields && isError(fields, request));
-            default -> TEXT.matcher(text).lookingAt();
+            default -> PLAIN_TEXT_ERROR.matcher(text).lookingAt();
         };
     }
 
     /// Whether it has a field such as `"code": 500`. That may also be a field of the stored item.
     static boolean hasErrorCode(String body) {
-        return HINT.matcher(body).find()
+        return ERROR_KEYWORDS.matcher(body).find()
                 && ResponseShape.fields(body).entrySet().stream()
                         .anyMatch(it ->
-                                CODES.contains(name(it.getKey()))
+                                CODE_FIELDS.contains(normalisedFieldName(it.getKey()))
                                         && it.getValue() instanceof Integer code
                                         && (code < 0
-                                                || code >= LOWEST_STATUS
-                                                        && code <= HIGHEST_STATUS));
+                                                || code >= MIN_ERROR_STATUS
+                                                        && code <= MAX_ERROR_STATUS));
     }
 
     private static boolean isError(Map<?, ?> fields, String request) {
@@ -108,7 +111,7 @@ final class ErrorBody {
     private static boolean hasError(Map<?, ?> fields, String request) {
         return fields.entrySet().stream()
                 .filter(it -> it.getValue() != null && !request.contains("\"" + it.getKey() + "\""))
-                .anyMatch(it -> isError(name(it.getKey()), it.getValue()));
+                .anyMatch(it -> isError(normalisedFieldName(it.getKey()), it.getValue()));
     }
 
     private static boolean isError(String name, Object value) {
@@ -119,14 +122,14 @@ final class ErrorBody {
         boolean hasContent =
                 value instanceof Map<?, ?> map && !map.isEmpty()
                         || value instanceof List<?> list && !list.isEmpty()
-                        || !FINE.contains(text);
-        return (ERRORS.contains(name) || MESSAGES.contains(name)) && hasContent
-                || FLAGS.contains(name) && ("false".equals(text) || "0".equals(text))
-                || STATES.contains(name) && FAILED.contains(text)
+                        || !NO_ERROR_VALUES.contains(text);
+        return (ERROR_FIELDS.contains(name) || ERROR_MESSAGE_FIELDS.contains(name)) && hasContent
+                || SUCCESS_FLAG_FIELDS.contains(name) && ("false".equals(text) || "0".equals(text))
+                || STATUS_FIELDS.contains(name) && FAILURE_VALUES.contains(text)
                 || "typename".equals(name) && text.endsWith("error");
     }
 
-    private static String name(Object key) {
+    private static String normalisedFieldName(Object key) {
         return key.toString().toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
     }
 
@@ -141,7 +144,7 @@ final class ErrorBody {
                     depth--;
                 } else if (event == XMLStreamConstants.START_ELEMENT) {
                     depth++;
-                    var name = name(xml.getLocalName());
+                    var name = normalisedFieldName(xml.getLocalName());
                     if (depth == 1 && "error".equals(name)
                             || depth <= FAULT_DEPTH && "fault".equals(name)) {
                         return true;

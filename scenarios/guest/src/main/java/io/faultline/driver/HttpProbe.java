@@ -22,19 +22,20 @@ import java.util.concurrent.TimeoutException;
 final class HttpProbe {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MOST_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
     private static final int REDIRECTION = 300;
     private static final int SERVER_ERROR = 500;
     private static final String LOCALHOST = "localhost";
 
     private final HttpClient client;
-    private final Optional<String> account;
+    private final Optional<String> authorization;
     private Server server;
-    private String failure = "";
+    private String lastFailure = "";
 
-    /// @param account the value of `Authorization` with which to repeat a request after status 401
-    HttpProbe(HttpClient client, Server server, Optional<String> account) {
-        this.account = account;
+    /// @param authorization the value of `Authorization` with which to repeat a request after
+    ///   status 401
+    HttpProbe(HttpClient client, Server server, Optional<String> authorization) {
+        this.authorization = authorization;
         this.client = client;
         this.server = server;
     }
@@ -44,8 +45,8 @@ final class HttpProbe {
     }
 
     /// Why its last request did not succeed.
-    String failure() {
-        return failure;
+    String lastFailure() {
+        return lastFailure;
     }
 
     /// Whether the application has started. Until then, a proxy in front of it answers with 502.
@@ -61,13 +62,13 @@ final class HttpProbe {
 
     /// The first path that answers. A server that is set up for a developer's machine may answer
     /// only under the name `localhost`, which then stays in use.
-    Optional<Page> health(List<String> paths) throws InterruptedException {
+    Optional<Page> firstHealthyPage(List<String> paths) throws InterruptedException {
         var plain = server;
         for (var name : List.of("", LOCALHOST)) {
             server = new Server(plain.host(), plain.port(), plain.usesTls(), name);
-            var fallback = page(Purpose.HEALTH, "/faultline-has-no-such-path");
+            var fallback = fetchPage(Purpose.HEALTH, "/faultline-has-no-such-path");
             for (var path : paths) {
-                var page = page(Purpose.HEALTH, path);
+                var page = fetchPage(Purpose.HEALTH, path);
                 // A single-page application answers every path with its front page.
                 if (page.isPresent()
                         && (path.equals("/")
@@ -93,18 +94,18 @@ final class HttpProbe {
     /// The successful response to a request, after its redirects within this server. A document or
     /// a collection may only move to the same path, as with a trailing slash: many applications
     /// redirect every unknown path to their login page.
-    Optional<Page> page(Purpose purpose, String first) throws InterruptedException {
+    Optional<Page> fetchPage(Purpose purpose, String first) throws InterruptedException {
         var path = first;
-        for (int i = 0; i <= MOST_REDIRECTS; i++) {
+        for (int i = 0; i <= MAX_REDIRECTS; i++) {
             var response = send(path);
             boolean isProtected =
                     purpose != Purpose.HEALTH
-                            && account.isPresent()
+                            && authorization.isPresent()
                             && response.filter(it ->
                                             it.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED)
                                     .isPresent();
             if (isProtected) {
-                response = send(path, account);
+                response = send(path, authorization);
             }
             if (response.isPresent() && response.get().statusCode() < REDIRECTION) {
                 return Optional.of(
@@ -144,12 +145,12 @@ final class HttpProbe {
         authorization.ifPresent(it -> request.header("Authorization", it));
         var pending = client.sendAsync(request.build(), BodyHandlers.ofString());
         try {
-            return answered(address, pending.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+            return recordResponse(address, pending.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException _) {
             pending.cancel(true);
-            failure = "GET %s timed out".formatted(address);
+            lastFailure = "GET %s timed out".formatted(address);
         } catch (ExecutionException e) {
-            failure =
+            lastFailure =
                     "GET "
                             + address
                             + (e.getCause() instanceof ConnectException
@@ -159,8 +160,9 @@ final class HttpProbe {
         return Optional.empty();
     }
 
-    private Optional<HttpResponse<String>> answered(String address, HttpResponse<String> response) {
-        failure = "GET %s got status %s".formatted(address, response.statusCode());
+    private Optional<HttpResponse<String>> recordResponse(
+            String address, HttpResponse<String> response) {
+        lastFailure = "GET %s got status %s".formatted(address, response.statusCode());
         return Optional.of(response);
     }
 }

@@ -39,7 +39,7 @@ import javax.net.ssl.SSLParameters;
 /// unknown outcome.
 final class HttpTransport implements Transport {
 
-    private static final int MOST_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
     private static final int ACCEPTED = 202;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
@@ -55,7 +55,7 @@ final class HttpTransport implements Transport {
     private final RedirectPolicy redirects;
     private final boolean usesTls;
     private final Base64Fields base64;
-    private final BodyCheck bodies = new BodyCheck();
+    private final BodyCheck bodyCheck = new BodyCheck();
 
     HttpTransport(DriverArguments settings, SessionSetup setup) throws GeneralSecurityException {
         this.settings = settings;
@@ -86,7 +86,7 @@ final class HttpTransport implements Transport {
     }
 
     @Override
-    public int retries() {
+    public int maxRetries() {
         return settings.number("retries");
     }
 
@@ -99,18 +99,19 @@ final class HttpTransport implements Transport {
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         if (setup.isEmpty()) {
-            return answer(attempt(server, request, values), request);
+            return toAnswer(attempt(server, request, values), request);
         }
-        SessionSetup.Sender sender = step -> read(attempt(server, step, Map.of()), step).getFirst();
-        int completions = setup.runAfter(0, sender);
+        SessionSetup.Sender sender =
+                step -> readDocuments(attempt(server, step, Map.of()), step).getFirst();
+        int completions = setup.runUnlessCompletedSince(0, sender);
         var reply = attempt(server, request, values);
         boolean isUnauthorised =
                 reply.response.statusCode() == UNAUTHORIZED && isListed(UNAUTHORIZED, "refused");
-        if (isUnauthorised || reply.step == Step.LOG_IN) {
+        if (isUnauthorised || reply.redirectStep == Step.LOG_IN) {
             // A write may have taken effect before its redirect, as a registration does.
-            boolean isHarmless = isUnauthorised || RedirectPolicy.onlyReads(request);
+            boolean isHarmless = isUnauthorised || RedirectPolicy.isReadOnly(request);
             try {
-                setup.runAfter(completions, sender);
+                setup.runUnlessCompletedSince(completions, sender);
             } catch (RequestException e) {
                 throw new RequestException(e.reason(), e.getMessage(), isHarmless);
             }
@@ -118,27 +119,27 @@ final class HttpTransport implements Transport {
                 reply = attempt(server, request, values);
             }
         }
-        return answer(reply, request);
+        return toAnswer(reply, request);
     }
 
-    private Answer answer(Reply reply, DriverArguments request) throws RequestException {
-        var documents = read(reply, request);
+    private Answer toAnswer(Reply reply, DriverArguments request) throws RequestException {
+        var documents = readDocuments(reply, request);
         var body = reply.response.body().strip();
         if (reply.response.statusCode() == ACCEPTED && request.text("operation").equals("write")) {
             new GuestReport.WriteDeferred().send();
         }
         return new Answer(
-                reply.what
+                reply.requestLine
                         + " got status "
                         + reply.response.statusCode()
                         + (body.isEmpty() ? "" : " " + RequestException.quote(body)),
                 request.optional("save.id").filter(SavedValues.LOCATION::equals).isPresent()
-                        ? location(reply)
+                        ? idFromLocation(reply)
                         : documents);
     }
 
     /// The last segment of the path in the header `Location`.
-    private static List<String> location(Reply reply) {
+    private static List<String> idFromLocation(Reply reply) {
         try {
             return reply
                     .response
@@ -153,48 +154,50 @@ final class HttpTransport implements Transport {
         }
     }
 
-    /// @param what the method and target of its request
-    /// @param step what it means, if it is a redirect
-    private record Reply(String what, HttpResponse<String> response, Step step) {}
+    /// @param requestLine the method and target of its request
+    /// @param redirectStep what it means, if it is a redirect
+    private record Reply(String requestLine, HttpResponse<String> response, Step redirectStep) {}
 
     private Reply attempt(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         var path =
-                setup.saved()
+                setup.savedValues()
                         .fill(
                                 Placeholders.fill(request.text("path"), values),
                                 it ->
                                         URLEncoder.encode(it, StandardCharsets.UTF_8)
                                                 .replace("+", "%20"));
         var target = server + ":" + settings.text("port") + path;
-        return follow(
+        return sendFollowingRedirects(
                 build(target, request, values),
                 request.text("method") + " " + target,
                 request,
                 values);
     }
 
-    private Reply follow(
+    private Reply sendFollowingRedirects(
             HttpRequest first, String what, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         var routes = new ArrayList<String>();
         var sent = first;
         var account = what;
-        while (routes.size() <= MOST_REDIRECTS) {
+        while (routes.size() <= MAX_REDIRECTS) {
             var response = exchange(sent, account);
             int status = response.statusCode();
             var redirect = Redirect.in(response).filter(_ -> !isListed(status, "refused"));
             var step = Step.STOP;
             if (redirect.isPresent()) {
-                routes.add(redirect.get().route(values.values()));
+                routes.add(redirect.get().normalisedRoute(values.values()));
                 step =
                         isListed(status, "ok")
-                                ? redirects.ofListed(redirect.get(), routes.getLast(), request)
-                                : redirects.of(redirect.get(), routes.getLast(), request, account);
+                                ? redirects.stepForListedStatus(
+                                        redirect.get(), routes.getLast(), request)
+                                : redirects.stepForUnlistedStatus(
+                                        redirect.get(), routes.getLast(), request, account);
             }
             if (step != Step.REPEAT && step != Step.GET) {
                 if (step == Step.ACCEPT || step == Step.STOP && isListed(status, "ok")) {
-                    redirects.learn(request, routes);
+                    redirects.recordRoutes(request, routes);
                 }
                 return new Reply(account, response, step);
             }
@@ -204,11 +207,12 @@ final class HttpTransport implements Transport {
             account = "%s, redirected to %s,".formatted(what, sent.uri());
         }
         throw RequestException.rejected(
-                "%s was redirected more than %s times".formatted(what, MOST_REDIRECTS));
+                "%s was redirected more than %s times".formatted(what, MAX_REDIRECTS));
     }
 
-    private List<String> read(Reply reply, DriverArguments request) throws RequestException {
-        var what = reply.what;
+    private List<String> readDocuments(Reply reply, DriverArguments request)
+            throws RequestException {
+        var what = reply.requestLine;
         var response = reply.response;
         int status = response.statusCode();
         if (status == NOT_FOUND
@@ -217,16 +221,16 @@ final class HttpTransport implements Transport {
                         || request.optional("mayBeMissing").isPresent())) {
             return List.of();
         }
-        if (reply.step == Step.LOG_IN) {
+        if (reply.redirectStep == Step.LOG_IN) {
             throw RedirectPolicy.failure(
                     what,
                     Redirect.in(response).orElseThrow(),
                     ", a login page; log in with 'setup'"
-                            + (RedirectPolicy.onlyReads(request)
+                            + (RedirectPolicy.isReadOnly(request)
                                     ? ""
                                     : ", or add the status to http.ok if it means success"));
         }
-        if (reply.step != Step.ACCEPT && !isListed(status, "ok")) {
+        if (reply.redirectStep != Step.ACCEPT && !isListed(status, "ok")) {
             boolean isTransient =
                     status >= SERVER_ERROR
                             || status == REQUEST_TIMEOUT
@@ -239,7 +243,7 @@ final class HttpTransport implements Transport {
                                     status,
                                     RequestException.quote(response.body()),
                                     Redirect.mayReportChange(status)
-                                                    && !RedirectPolicy.onlyReads(request)
+                                                    && !RedirectPolicy.isReadOnly(request)
                                             ? "; if that means success, add %s to http.ok"
                                                     .formatted(status)
                                             : ""),
@@ -249,13 +253,13 @@ final class HttpTransport implements Transport {
                 response.body().startsWith(BYTE_ORDER_MARK)
                         ? response.body().substring(1)
                         : response.body();
-        if (reply.step != Step.ACCEPT) {
-            bodies.require(what + " got status " + status, body, request);
+        if (reply.redirectStep != Step.ACCEPT) {
+            bodyCheck.requireSuccess(what + " got status " + status, body, request);
         }
         if (List.of("list", "copy").contains(request.text("operation"))
                 && request.optional("pageParameter").isEmpty()
                 && (Pagination.linksToNext(response.headers().allValues("Link"))
-                        || Pagination.announcesNext(body))) {
+                        || Pagination.hasNextPageField(body))) {
             throw RequestException.unreadable(
                     "%s got only the first page of a list, %s; set pageParameter, or request all items at once"
                             .formatted(what, RequestException.quote(body)));
@@ -273,7 +277,7 @@ final class HttpTransport implements Transport {
 
     private HttpRequest build(String target, DriverArguments request, Map<String, String> values)
             throws RequestException {
-        var saved = setup.saved();
+        var saved = setup.savedValues();
         var builder =
                 HttpRequest.newBuilder(URI.create((usesTls ? "https://" : "http://") + target));
         var json =
@@ -281,14 +285,14 @@ final class HttpTransport implements Transport {
                         .map(it ->
                                 saved.fill(
                                         Placeholders.fillJson(it, values),
-                                        HttpTransport::inJsonString))
+                                        HttpTransport::escapeJson))
                         .map(base64::encode);
         json.ifPresent(_ -> builder.header("Content-Type", "application/json"));
-        var form = form(request, values);
+        var form = formBody(request, values);
         form.ifPresent(_ -> builder.header("Content-Type", "application/x-www-form-urlencoded"));
-        var headers = new LinkedHashMap<>(settings.below("headers").values());
+        var headers = new LinkedHashMap<>(settings.section("headers").values());
         headers.values().removeIf(value -> !saved.canFill(value)); // The login comes first.
-        headers.putAll(request.below("headers").values());
+        headers.putAll(request.section("headers").values());
         try {
             headers.forEach((name, value) ->
                     builder.setHeader(
@@ -312,13 +316,13 @@ final class HttpTransport implements Transport {
     }
 
     /// The names of the fields are encoded already.
-    private Optional<String> form(DriverArguments request, Map<String, String> values) {
-        return request.below("form").values().entrySet().stream()
+    private Optional<String> formBody(DriverArguments request, Map<String, String> values) {
+        return request.section("form").values().entrySet().stream()
                 .map(field ->
                         field.getKey()
                                 + "="
                                 + URLEncoder.encode(
-                                        setup.saved()
+                                        setup.savedValues()
                                                 .fill(
                                                         Placeholders.fill(field.getValue(), values),
                                                         it -> it),
@@ -326,7 +330,7 @@ final class HttpTransport implements Transport {
                 .reduce((first, second) -> first + "&" + second);
     }
 
-    private static String inJsonString(String text) {
+    private static String escapeJson(String text) {
         var array = Configuration.defaultConfiguration().jsonProvider().toJson(List.of(text));
         return array.substring(2, array.length() - 2);
     }

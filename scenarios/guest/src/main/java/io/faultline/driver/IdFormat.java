@@ -17,22 +17,23 @@ public enum IdFormat {
     UUID("fa17\\p{XDigit}{4}-0000-4000-8000-\\p{XDigit}{12}");
 
     /// How many clients can have ids of their own in every format.
-    public static final int MOST_CLIENTS = 70;
+    public static final int MAX_CLIENTS = 70;
 
     /// How many ids a client has in every format.
-    static final long RANGE = 10_000_000;
+    static final long IDS_PER_CLIENT = 10_000_000;
 
-    private static final int ALPHABET = 26;
+    private static final int ALPHABET_SIZE = 26;
 
-    private final Pattern ofAnyClient;
+    private final Pattern anyClientPattern;
 
     IdFormat(String pattern) {
-        ofAnyClient = Pattern.compile(pattern);
+        anyClientPattern = Pattern.compile(pattern);
     }
 
     /// Whether a word is the id of any client, in any format.
     static boolean isId(String word) {
-        return Stream.of(values()).anyMatch(format -> format.ofAnyClient.matcher(word).matches());
+        return Stream.of(values())
+                .anyMatch(format -> format.anyClientPattern.matcher(word).matches());
     }
 
     /// The beginning of all ids of a client.
@@ -42,7 +43,7 @@ public enum IdFormat {
         return switch (this) {
             case TEXT -> client + "-k";
             case DIGITS -> Integer.toString(100 + index);
-            case LETTERS -> "zq" + letters(index, 2);
+            case LETTERS -> "zq" + encodeAsLetters(index, 2);
             case UUID -> "fa17" + HexFormat.of().toHexDigits((short) index) + "-0000-4000-8000-";
         };
     }
@@ -61,16 +62,16 @@ public enum IdFormat {
     String id(String prefix, String key, long number) {
         return switch (this) {
             case TEXT -> key + "-" + number;
-            case DIGITS -> prefix + Long.toString(RANGE + number).substring(1);
-            case LETTERS -> prefix + letters(number, 5);
+            case DIGITS -> prefix + Long.toString(IDS_PER_CLIENT + number).substring(1);
+            case LETTERS -> prefix + encodeAsLetters(number, 5);
             case UUID -> prefix + HexFormat.of().toHexDigits(number).substring(4);
         };
     }
 
-    private static String letters(long number, int length) {
+    private static String encodeAsLetters(long number, int length) {
         var letters = new StringBuilder();
-        for (long rest = number; letters.length() < length; rest /= ALPHABET) {
-            letters.append((char) ('a' + rest % ALPHABET));
+        for (long rest = number; letters.length() < length; rest /= ALPHABET_SIZE) {
+            letters.append((char) ('a' + rest % ALPHABET_SIZE));
         }
         return letters.reverse().toString();
     }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// record; a read consumes the whole topic up to its high watermarks.
 final class KafkaTransport implements Transport {
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
     private final DriverArguments settings;
     private final Duration timeout;
@@ -43,7 +43,7 @@ final class KafkaTransport implements Transport {
 
     /// The producer retries by itself.
     @Override
-    public int retries() {
+    public int maxRetries() {
         return 0;
     }
 
@@ -66,7 +66,7 @@ final class KafkaTransport implements Transport {
                             topic,
                             Placeholders.fill(request.optional("key").orElse("$key"), values),
                             value);
-            request.below("headers")
+            request.section("headers")
                     .values()
                     .forEach((name, text) ->
                             record.headers()
@@ -110,7 +110,7 @@ final class KafkaTransport implements Transport {
                         .collect(Collectors.joining(",")));
         properties.put("enable.metrics.push", "false");
         properties.put("metric.reporters", "");
-        properties.putAll(settings.below("properties").values());
+        properties.putAll(settings.section("properties").values());
         return properties;
     }
 
@@ -144,7 +144,7 @@ final class KafkaTransport implements Transport {
         var values = new ArrayList<String>();
         long progress = System.nanoTime();
         while (partitions.stream().anyMatch(it -> consumer.position(it) < ends.get(it))) {
-            for (var record : consumer.poll(POLL)) {
+            for (var record : consumer.poll(POLL_TIMEOUT)) {
                 progress = System.nanoTime();
                 if (record.value() != null) {
                     values.add(record.value());

@@ -17,7 +17,7 @@ final class KeyValueMix implements OperationMix {
     private final UniqueIds ids;
     private final ServiceOperation update;
     private final ServiceOperation read;
-    private Map<String, String> first = Map.of();
+    private Map<String, String> warmUpWrite = Map.of();
 
     KeyValueMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
@@ -27,13 +27,16 @@ final class KeyValueMix implements OperationMix {
 
     @Override
     public void prepare(ClientSession session) throws RequestException, InterruptedException {
-        if (first.isEmpty()) {
-            first = update(session);
+        if (warmUpWrite.isEmpty()) {
+            warmUpWrite = update(session);
         }
-        read.requireVisible(first.get(ID), first);
+        read.requireVisible(warmUpWrite.get(ID), warmUpWrite);
         // A service may answer for a missing key with a default instead of status 404.
         for (var unwritten :
-                ids.keys().stream().filter(it -> !it.equals(first.get(KEY))).limit(1).toList()) {
+                ids.keys().stream()
+                        .filter(it -> !it.equals(warmUpWrite.get(KEY)))
+                        .limit(1)
+                        .toList()) {
             try {
                 read.shape().learn(read.send(read.servers().getFirst(), Map.of(KEY, unwritten)));
             } catch (RequestException _) {
@@ -44,7 +47,7 @@ final class KeyValueMix implements OperationMix {
 
     private Map<String, String> update(ClientSession session)
             throws RequestException, InterruptedException {
-        var values = ids.next(ids.anyKey());
+        var values = ids.nextWriteValues(ids.randomKey());
         session.call(
                 update.name() + " " + values.get(KEY) + " " + values.get(ID),
                 update,
@@ -56,7 +59,10 @@ final class KeyValueMix implements OperationMix {
     private void read(ClientSession session, String key)
             throws RequestException, InterruptedException {
         session.call(
-                "read " + key, read, Map.of(KEY, key), response -> read.ids(response, ids::own));
+                "read " + key,
+                read,
+                Map.of(KEY, key),
+                response -> read.ids(response, ids::filterOwnIds));
     }
 
     @Override
@@ -69,7 +75,7 @@ final class KeyValueMix implements OperationMix {
         if (ThreadLocalRandom.current().nextBoolean()) {
             update(session);
         } else {
-            read(session, ids.anyKey());
+            read(session, ids.randomKey());
         }
     }
 

@@ -33,10 +33,10 @@ import java.util.concurrent.TimeUnit;
 final class MongoDbTransport implements Transport {
 
     /// As for SQL, a final read must not be the first to notice an old crash.
-    private static final int IDLE_SECONDS = 10;
+    private static final int MAX_IDLE_SECONDS = 10;
 
     /// The code of the error for an invalid filter.
-    private static final int BAD_VALUE = 2;
+    private static final int BAD_VALUE_CODE = 2;
 
     /// An `ObjectId` is written as services show it, so that it can be an id.
     private static final JsonWriterSettings JSON =
@@ -71,7 +71,7 @@ final class MongoDbTransport implements Transport {
                                 it.connectTimeout(timeout, TimeUnit.MILLISECONDS)
                                         .readTimeout(timeout, TimeUnit.MILLISECONDS))
                         .applyToConnectionPoolSettings(
-                                it -> it.maxConnectionIdleTime(IDLE_SECONDS, TimeUnit.SECONDS));
+                                it -> it.maxConnectionIdleTime(MAX_IDLE_SECONDS, TimeUnit.SECONDS));
         settings.optional("user")
                 .ifPresent(user ->
                         builder.credential(
@@ -89,7 +89,7 @@ final class MongoDbTransport implements Transport {
     }
 
     @Override
-    public int retries() {
+    public int maxRetries() {
         return 0;
     }
 
@@ -131,7 +131,7 @@ final class MongoDbTransport implements Transport {
                     what + " failed: " + e.getMessage(),
                     isRejected);
         } catch (MongoException e) {
-            boolean isInvalid = !isWrite && e.getCode() == BAD_VALUE;
+            boolean isInvalid = !isWrite && e.getCode() == BAD_VALUE_CODE;
             throw new RequestException(
                     isInvalid ? Cause.REJECTED : Cause.UNAVAILABLE,
                     what + " failed: " + e.getMessage(),

@@ -13,9 +13,9 @@ import java.util.concurrent.ThreadLocalRandom;
 final class OpenLoop {
 
     /// The longest time between two looks at the phase.
-    private static final long POLL = Duration.ofMillis(100).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final boolean isRegular;
     private final Optional<VariedLoad> load;
@@ -23,7 +23,7 @@ final class OpenLoop {
     /// The rate per second from each time on, in nanoseconds since the start of chaos.
     private final NavigableMap<Long, Double> rates = new TreeMap<>();
 
-    private OptionalLong chaosBegan = OptionalLong.empty();
+    private OptionalLong chaosStartNanos = OptionalLong.empty();
 
     /// @param isRestart a restarted client cannot tell how much of its schedule has passed
     OpenLoop(DriverArguments settings, Optional<VariedLoad> load, boolean isRestart) {
@@ -46,10 +46,13 @@ final class OpenLoop {
             if (left <= 0) {
                 return true;
             }
-            long now = sinceChaos(phase);
-            double rate = rates.floorEntry(now).getValue() / SECOND;
+            long now = nanosSinceChaosStart(phase);
+            double rate = rates.floorEntry(now).getValue() / NANOS_PER_SECOND;
             var change = rates.higherKey(now);
-            long step = change == null || now < 0 ? POLL : Math.min(POLL, change - now);
+            long step =
+                    change == null || now < 0
+                            ? POLL_INTERVAL_NANOS
+                            : Math.min(POLL_INTERVAL_NANOS, change - now);
             boolean isDue = left <= rate * step;
             sleep(Duration.ofNanos(isDue ? Math.round(left / rate) : step));
             left = isDue ? 0 : left - rate * step;
@@ -58,11 +61,11 @@ final class OpenLoop {
     }
 
     /// Negative during the warm-up.
-    private long sinceChaos(RunPhase phase) {
-        if (phase != RunPhase.WARMUP && chaosBegan.isEmpty()) {
-            chaosBegan = OptionalLong.of(System.nanoTime());
+    private long nanosSinceChaosStart(RunPhase phase) {
+        if (phase != RunPhase.WARMUP && chaosStartNanos.isEmpty()) {
+            chaosStartNanos = OptionalLong.of(System.nanoTime());
         }
-        return chaosBegan.isEmpty() ? -1 : System.nanoTime() - chaosBegan.getAsLong();
+        return chaosStartNanos.isEmpty() ? -1 : System.nanoTime() - chaosStartNanos.getAsLong();
     }
 
     private void sleep(Duration pause) throws InterruptedException {

@@ -8,16 +8,16 @@ import java.util.Map;
 ///
 /// Services number their pages from 0 or from 1, and respond to an out-of-range page with an empty
 /// page, an error, or the nearest page again. All of these are handled.
-record PageReader(ServiceOperation operation, String parameter) {
-    private static final int MOST_PAGES = 10_000;
+record PageReader(ServiceOperation operation, String pageParameter) {
+    private static final int MAX_PAGES = 10_000;
 
     /// The pages, without any that repeats the one before it.
     List<String> read(String server, Map<String, String> values)
             throws RequestException, InterruptedException {
         var pages = new ArrayList<String>();
         List<String> previous = List.of();
-        for (int number = 0; number < MOST_PAGES; number++) {
-            var page = page(server, values, number);
+        for (int number = 0; number < MAX_PAGES; number++) {
+            var page = readPage(server, values, number);
             var items = operation.values(page);
             boolean isNew = !items.isEmpty() && !items.equals(previous);
             if (isNew || items.isEmpty()) {
@@ -30,16 +30,17 @@ record PageReader(ServiceOperation operation, String parameter) {
         }
         throw RequestException.unreadable(
                 "'%s' has more than %s pages; raise their size"
-                        .formatted(operation.name(), MOST_PAGES));
+                        .formatted(operation.name(), MAX_PAGES));
     }
 
-    private List<String> page(String server, Map<String, String> values, int number)
+    private List<String> readPage(String server, Map<String, String> values, int number)
             throws RequestException, InterruptedException {
         var request = operation.request();
         var path = request.text("path");
         var numbered =
                 request.with(
-                        "path", path + (path.contains("?") ? "&" : "?") + parameter + "=" + number);
+                        "path",
+                        path + (path.contains("?") ? "&" : "?") + pageParameter + "=" + number);
         try {
             return operation
                     .transport()

@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 /// common JSON fields, so that the test client does not mistake the other pages for lost data.
 final class Pagination {
 
-    private static final List<String> MORE = List.of("hasNext", "hasMore", "has_more", "has_next");
-    private static final List<String> CURSORS =
+    private static final List<String> HAS_MORE_FIELDS =
+            List.of("hasNext", "hasMore", "has_more", "has_next");
+    private static final List<String> CURSOR_FIELDS =
             List.of("next", "nextPageToken", "nextCursor", "next_cursor", "next_page_token");
 
     private Pagination() {}
@@ -26,10 +27,10 @@ final class Pagination {
     }
 
     /// Whether a JSON object has a field that announces a further page.
-    static boolean announcesNext(String body) {
+    static boolean hasNextPageField(String body) {
         var fields = ResponseShape.fields(body);
-        return MORE.stream().map(fields::get).anyMatch(Boolean.TRUE::equals)
-                || CURSORS.stream()
+        return HAS_MORE_FIELDS.stream().map(fields::get).anyMatch(Boolean.TRUE::equals)
+                || CURSOR_FIELDS.stream()
                         .map(fields::get)
                         .anyMatch(it -> it instanceof String cursor && !cursor.isEmpty())
                 || fields.get("totalPages") instanceof Number pages && pages.intValue() > 1;

@@ -23,23 +23,23 @@ public final class Placeholders {
     /// All of them.
     public static final List<String> NAMES = List.of(ID, KEY, FROM, TO, AMOUNT, OPERATIONS);
 
-    private static final String REFERENCE = reference(NAMES);
-    private static final Pattern ANYWHERE = Pattern.compile(REFERENCE);
+    private static final String REFERENCE_REGEX = referenceRegex(NAMES);
+    private static final Pattern REFERENCE_PATTERN = Pattern.compile(REFERENCE_REGEX);
     private static final Pattern WHOLE_STRING =
-            Pattern.compile("(?<!\\\\)\"" + REFERENCE + "\"(?!\\s*:)");
-    private static final Pattern NOT_A_STRING = Pattern.compile("0|[1-9]\\d*|\\[.*");
+            Pattern.compile("(?<!\\\\)\"" + REFERENCE_REGEX + "\"(?!\\s*:)");
+    private static final Pattern NUMBER_OR_ARRAY = Pattern.compile("0|[1-9]\\d*|\\[.*");
 
     private Placeholders() {}
 
     /// The pattern of a reference to any of some names.
-    static String reference(Collection<String> names) {
+    static String referenceRegex(Collection<String> names) {
         return "\\$(?:\\((%1$s)\\)|(%1$s)\\b)"
                 .formatted(names.stream().map(Pattern::quote).collect(Collectors.joining("|")));
     }
 
     /// The names that a text refers to.
     public static List<String> in(String text) {
-        return ANYWHERE.matcher(text).results().map(Placeholders::name).toList();
+        return REFERENCE_PATTERN.matcher(text).results().map(Placeholders::name).toList();
     }
 
     /// Doubles the dollar sign of each, so that it is not taken for a parameter of the scenario.
@@ -48,7 +48,8 @@ public final class Placeholders {
     public static String escape(String text, List<String> saved) {
         return Pattern.compile(
                         "\\$\\$|"
-                                + reference(Stream.concat(NAMES.stream(), saved.stream()).toList()))
+                                + referenceRegex(
+                                        Stream.concat(NAMES.stream(), saved.stream()).toList()))
                 .matcher(text)
                 .replaceAll(it ->
                         Matcher.quoteReplacement(
@@ -56,7 +57,8 @@ public final class Placeholders {
     }
 
     static String fill(String text, Map<String, String> values) {
-        return ANYWHERE.matcher(text)
+        return REFERENCE_PATTERN
+                .matcher(text)
                 .replaceAll(it -> Matcher.quoteReplacement(values.get(name(it))));
     }
 
@@ -69,7 +71,7 @@ public final class Placeholders {
                         .replaceAll(it -> {
                             var value = values.get(name(it));
                             return Matcher.quoteReplacement(
-                                    NOT_A_STRING.matcher(value).matches() ? value : it.group());
+                                    NUMBER_OR_ARRAY.matcher(value).matches() ? value : it.group());
                         });
         return fill(typed, values);
     }

@@ -14,20 +14,21 @@ import java.util.stream.Stream;
 /// target. [RedirectPolicy] decides how to handle it.
 record Redirect(int status, URI from, URI to) {
 
-    private static final int MOVED = 301;
+    private static final int MOVED_PERMANENTLY = 301;
     private static final int FOUND = 302;
     private static final int SEE_OTHER = 303;
-    private static final int TEMPORARY = 307;
-    private static final int PERMANENT = 308;
+    private static final int TEMPORARY_REDIRECT = 307;
+    private static final int PERMANENT_REDIRECT = 308;
 
-    private static final List<String> LOGINS =
+    private static final List<String> LOGIN_SEGMENTS =
             List.of("login", "logon", "signin", "auth", "authorize", "oauth", "oauth2", "sso");
 
     /// Empty for any other status, or without a valid `Location`.
     static Optional<Redirect> in(HttpResponse<?> response) {
         int status = response.statusCode();
         var location = response.headers().firstValue("Location");
-        if (!List.of(MOVED, FOUND, SEE_OTHER, TEMPORARY, PERMANENT).contains(status)
+        if (!List.of(MOVED_PERMANENTLY, FOUND, SEE_OTHER, TEMPORARY_REDIRECT, PERMANENT_REDIRECT)
+                        .contains(status)
                 || location.isEmpty()) {
             return Optional.empty();
         }
@@ -47,7 +48,7 @@ record Redirect(int status, URI from, URI to) {
 
     /// Whether the request must be sent again with its method and body.
     boolean repeatsRequest() {
-        return status == TEMPORARY || status == PERMANENT;
+        return status == TEMPORARY_REDIRECT || status == PERMANENT_REDIRECT;
     }
 
     /// Whether a status may say that a change was made, as in post/redirect/get.
@@ -57,12 +58,12 @@ record Redirect(int status, URI from, URI to) {
 
     /// Whether the path of its target names a login, and that of the request does not.
     boolean leadsToLogin() {
-        return !logins(from).containsAll(logins(to));
+        return !loginSegments(from).containsAll(loginSegments(to));
     }
 
-    private static List<String> logins(URI uri) {
+    private static List<String> loginSegments(URI uri) {
         var path = uri.getPath().toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
-        return Stream.of(path.split("[/.;]")).filter(LOGINS::contains).toList();
+        return Stream.of(path.split("[/.;]")).filter(LOGIN_SEGMENTS::contains).toList();
     }
 
     /// Whether it leads to the same path, as on another host.
@@ -72,7 +73,7 @@ record Redirect(int status, URI from, URI to) {
 
     /// Normalizes the target by masking the parts that vary between writes: path segments with a
     /// digit or a request value, and the values of query parameters.
-    String route(Collection<String> values) {
+    String normalisedRoute(Collection<String> values) {
         var path =
                 Stream.of(to.getPath().split("/"))
                         .map(it -> it.split(";", -1)[0])

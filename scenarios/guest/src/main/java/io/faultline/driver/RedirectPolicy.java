@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// along the same route.
 final class RedirectPolicy {
 
-    private static final List<String> READS = List.of("read", "list", "copy", "balances");
+    private static final List<String> READ_OPERATIONS = List.of("read", "list", "copy", "balances");
 
     enum Step {
         /// The response counts by its status.
@@ -32,24 +32,25 @@ final class RedirectPolicy {
     private final List<String> hosts;
 
     /// The routes of the redirects in each operation's first success; never iterated.
-    private final Map<String, List<String>> known = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> knownRoutes = new ConcurrentHashMap<>();
 
     RedirectPolicy(List<String> hosts) {
         this.hosts = hosts;
     }
 
-    static boolean onlyReads(DriverArguments request) {
-        return request.text("method").equals("GET") || READS.contains(request.text("operation"));
+    static boolean isReadOnly(DriverArguments request) {
+        return request.text("method").equals("GET")
+                || READ_OPERATIONS.contains(request.text("operation"));
     }
 
     /// A request has succeeded after redirects with these routes.
-    void learn(DriverArguments request, List<String> routes) {
-        known.putIfAbsent(request.text("operation"), List.copyOf(routes));
+    void recordRoutes(DriverArguments request, List<String> routes) {
+        knownRoutes.putIfAbsent(request.text("operation"), List.copyOf(routes));
     }
 
     /// For a status that the client lists as a success.
-    Step ofListed(Redirect redirect, String route, DriverArguments request) {
-        return redirect.leadsToLogin() && isNew(route, request) && !isSetup(request)
+    Step stepForListedStatus(Redirect redirect, String route, DriverArguments request) {
+        return redirect.leadsToLogin() && isNewRoute(route, request) && !isSetup(request)
                 ? Step.LOG_IN
                 : Step.STOP;
     }
@@ -58,17 +59,18 @@ final class RedirectPolicy {
     ///
     /// @param what a description of the request, for messages
     /// @throws RequestException if the outcome is unknown
-    Step of(Redirect redirect, String route, DriverArguments request, String what)
+    Step stepForUnlistedStatus(
+            Redirect redirect, String route, DriverArguments request, String what)
             throws RequestException {
         if (redirect.leadsToLogin() && !isSetup(request)) {
             return Step.LOG_IN;
         }
-        if (onlyReads(request)) {
+        if (isReadOnly(request)) {
             requireReachable(redirect, what);
             return redirect.repeatsRequest() ? Step.REPEAT : Step.GET;
         }
         boolean isRelay = redirect.repeatsRequest() && redirect.keepsPath();
-        if (!isRelay && !isSetup(request) && isNew(route, request)) {
+        if (!isRelay && !isSetup(request) && isNewRoute(route, request)) {
             throw failure(what, redirect, ", unlike its first success");
         }
         if (Redirect.mayReportChange(redirect.status())) {
@@ -88,8 +90,8 @@ final class RedirectPolicy {
         return request.text("operation").startsWith("setup.");
     }
 
-    private boolean isNew(String route, DriverArguments request) {
-        return !known.getOrDefault(request.text("operation"), List.of(route)).contains(route);
+    private boolean isNewRoute(String route, DriverArguments request) {
+        return !knownRoutes.getOrDefault(request.text("operation"), List.of(route)).contains(route);
     }
 
     /// The headers of a request may hold credentials.

@@ -24,16 +24,16 @@ final class RedisTransport implements Transport {
     private static final int SENTINEL_PORT = 26_379;
 
     /// The errors with which a server rejects a command without running it, because of its state.
-    private static final List<String> DECLINED =
+    private static final List<String> REFUSAL_ERRORS =
             List.of("READONLY", "LOADING", "MASTERDOWN", "NOREPLICAS", "MISCONF", "BUSY");
 
     /// A script can fail after it has changed data.
-    private static final List<String> SCRIPTS = List.of("EVAL", "EVALSHA", "FCALL");
+    private static final List<String> SCRIPT_COMMANDS = List.of("EVAL", "EVALSHA", "FCALL");
 
     private final DriverArguments settings;
     private final List<String> hosts;
-    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger turn = new AtomicInteger();
+    private final Queue<Connection> idleConnections = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger nextHostIndex = new AtomicInteger();
 
     RedisTransport(DriverArguments settings) {
         this.settings = settings;
@@ -46,7 +46,7 @@ final class RedisTransport implements Transport {
     }
 
     @Override
-    public int retries() {
+    public int maxRetries() {
         return 0;
     }
 
@@ -54,39 +54,44 @@ final class RedisTransport implements Transport {
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException {
         var words =
-                request.below("command").values().values().stream()
+                request.section("command").values().values().stream()
                         .map(it -> Placeholders.fill(it, values))
                         .toList();
         var what = "%s on %s".formatted(RequestException.quote(String.join(" ", words)), server);
-        var pooled = idle.poll();
+        var pooled = idleConnections.poll();
         var connection = pooled == null ? connect(what) : pooled;
         try {
             var reply = execute(connection, words);
-            idle.add(connection);
+            idleConnections.add(connection);
             return new Answer(what + " succeeded", reply);
         } catch (JedisException e) {
             close(connection);
             // After a failover, the other connections lead to the old master too.
-            Stream.generate(idle::poll).takeWhile(it -> it != null).forEach(RedisTransport::close);
+            Stream.generate(idleConnections::poll)
+                    .takeWhile(it -> it != null)
+                    .forEach(RedisTransport::close);
             boolean isError = e instanceof JedisDataException;
-            boolean isDeclined = isError && DECLINED.stream().anyMatch(e.getMessage()::startsWith);
+            boolean isDeclined =
+                    isError && REFUSAL_ERRORS.stream().anyMatch(e.getMessage()::startsWith);
             throw new RequestException(
                     isError && !isDeclined ? Cause.REJECTED : Cause.UNAVAILABLE,
                     what + " failed: " + e.getMessage(),
-                    isError && SCRIPTS.stream().noneMatch(words.getFirst()::equalsIgnoreCase));
+                    isError
+                            && SCRIPT_COMMANDS.stream()
+                                    .noneMatch(words.getFirst()::equalsIgnoreCase));
         }
     }
 
     private static List<String> execute(Connection connection, List<String> words) {
         var command = new CommandArguments(() -> words.getFirst().getBytes(StandardCharsets.UTF_8));
         words.stream().skip(1).forEach(command::add);
-        return texts(connection.executeCommand(command)).toList();
+        return flattenReply(connection.executeCommand(command)).toList();
     }
 
-    private static Stream<String> texts(Object reply) {
+    private static Stream<String> flattenReply(Object reply) {
         return switch (reply) {
             case null -> Stream.empty();
-            case List<?> elements -> elements.stream().flatMap(RedisTransport::texts);
+            case List<?> elements -> elements.stream().flatMap(RedisTransport::flattenReply);
             case byte[] bytes -> Stream.of(new String(bytes, StandardCharsets.UTF_8));
             default -> Stream.of(reply.toString());
         };
@@ -98,7 +103,7 @@ final class RedisTransport implements Transport {
             return open(
                     hosts.size() == 1
                             ? new HostAndPort(hosts.getFirst(), settings.number("port"))
-                            : master(what),
+                            : findMaster(what),
                     password);
         } catch (JedisException e) {
             throw new RequestException(
@@ -106,8 +111,8 @@ final class RedisTransport implements Transport {
         }
     }
 
-    private HostAndPort master(String what) throws RequestException {
-        var host = hosts.get(Math.floorMod(turn.getAndIncrement(), hosts.size()));
+    private HostAndPort findMaster(String what) throws RequestException {
+        var host = hosts.get(Math.floorMod(nextHostIndex.getAndIncrement(), hosts.size()));
         try (var sentinel = open(new HostAndPort(host, SENTINEL_PORT), null)) {
             var address =
                     execute(sentinel, List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));

@@ -5,7 +5,7 @@ package io.faultline.driver;
 final class RequestException extends Exception {
 
     private static final long serialVersionUID = 1;
-    private static final int QUOTED = 160;
+    private static final int MAX_QUOTED_LENGTH = 160;
 
     /// Why a request failed.
     enum Cause {
@@ -55,6 +55,10 @@ final class RequestException extends Exception {
 
     /// The beginning of a response.
     static String quote(String body) {
-        return "'" + (body.length() > QUOTED ? body.substring(0, QUOTED) + "…" : body) + "'";
+        return "'"
+                + (body.length() > MAX_QUOTED_LENGTH
+                        ? body.substring(0, MAX_QUOTED_LENGTH) + "…"
+                        : body)
+                + "'";
     }
 }

@@ -26,7 +26,7 @@ final class ResponseShape {
     }
 
     /// Whether a document is empty, or has no trait that the known ones lacked.
-    boolean fits(String document) {
+    boolean matches(String document) {
         return traits.containsAll(traits(document));
     }
 

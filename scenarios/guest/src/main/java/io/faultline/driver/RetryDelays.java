@@ -7,15 +7,15 @@ import java.util.concurrent.ThreadLocalRandom;
 /// The delays before the retries of a call.
 ///
 /// @param nanos the delay after each failed attempt before jitter; the last one repeats
-/// @param isUniform whether a delay is drawn uniformly from zero to its length
-/// @param slots a delay is multiplied by a random integer from 1 to this number
-record RetryDelays(List<Long> nanos, boolean isUniform, int slots) {
+/// @param hasFullJitter whether a delay is drawn uniformly from zero to its length
+/// @param backoffSlots a delay is multiplied by a random integer from 1 to this number
+record RetryDelays(List<Long> nanos, boolean hasFullJitter, int backoffSlots) {
 
     static final RetryDelays DEFAULT =
             new RetryDelays(List.of(Duration.ofMillis(100).toNanos()), false, 1);
 
     static RetryDelays of(DriverArguments settings) {
-        return settings.has("backoff")
+        return settings.hasSection("backoff")
                 ? new RetryDelays(
                         settings.words("backoff.delays").stream().map(Long::valueOf).toList(),
                         settings.optional("backoff.uniform").isPresent(),
@@ -26,10 +26,13 @@ record RetryDelays(List<Long> nanos, boolean isUniform, int slots) {
     /// @param attempt the attempt that has failed, from 1
     Duration after(int attempt) {
         long delay = nanos.get(Math.min(attempt, nanos.size()) - 1);
-        if (isUniform) {
+        if (hasFullJitter) {
             return Duration.ofNanos(ThreadLocalRandom.current().nextLong(delay + 1));
         }
         return Duration.ofNanos(delay)
-                .multipliedBy(slots == 1 ? 1 : 1 + ThreadLocalRandom.current().nextInt(slots));
+                .multipliedBy(
+                        backoffSlots == 1
+                                ? 1
+                                : 1 + ThreadLocalRandom.current().nextInt(backoffSlots));
     }
 }

@@ -17,17 +17,18 @@ public final class SavedValues {
     /// In place of a JSONPath, it takes the id of a write from the header of that name.
     public static final String LOCATION = "Location";
 
-    private final Pattern references;
+    private final Pattern referencePattern;
     private final Map<String, String> values = new ConcurrentHashMap<>(); // never iterated
 
     /// @param names those that will be saved
     public SavedValues(Collection<String> names) {
-        references = Pattern.compile(names.isEmpty() ? "(?!)" : Placeholders.reference(names));
+        referencePattern =
+                Pattern.compile(names.isEmpty() ? "(?!)" : Placeholders.referenceRegex(names));
     }
 
     /// The names that a text refers to.
     public List<String> in(String text) {
-        return references.matcher(text).results().map(Placeholders::name).toList();
+        return referencePattern.matcher(text).results().map(Placeholders::name).toList();
     }
 
     void put(String name, String value) {
@@ -40,7 +41,7 @@ public final class SavedValues {
 
     /// @param encoding makes a value fit its place
     String fill(String text, UnaryOperator<String> encoding) {
-        return references
+        return referencePattern
                 .matcher(text)
                 .replaceAll(it ->
                         Matcher.quoteReplacement(

@@ -11,12 +11,12 @@ import java.util.Map;
 /// Lists the tables and columns in all databases of a server, for [ServiceProbe].
 final class SchemaProbe {
 
-    private static final String POSTGRES_DATABASES =
+    private static final String POSTGRES_DATABASES_QUERY =
             "select datname from pg_database where datallowconn and not datistemplate and datname"
                     + " not like 'faultline_spare_%' order by 1";
 
     /// Each row has the components of a [Column], separated by tabs.
-    private static final String POSTGRES_COLUMNS =
+    private static final String POSTGRES_COLUMNS_QUERY =
             """
             select concat_ws('\t', table_catalog, table_name,
                 case when table_schema = 'public' then '' else quote_ident(table_schema) || '.' end
@@ -28,7 +28,7 @@ final class SchemaProbe {
             order by table_schema, table_name, ordinal_position
             """;
 
-    private static final String MARIADB_COLUMNS =
+    private static final String MARIADB_COLUMNS_QUERY =
             """
             select concat_ws('\t', table_schema, table_name, concat('`', table_name, '`'),
                 column_name, concat('`', column_name, '`'), data_type, coalesce(character_maximum_length, 0),
@@ -47,10 +47,10 @@ final class SchemaProbe {
         }
         var rows = new ArrayList<String>();
         if (server.text("server").equals("MARIADB")) {
-            rows.addAll(query(server, "information_schema", MARIADB_COLUMNS));
+            rows.addAll(query(server, "information_schema", MARIADB_COLUMNS_QUERY));
         } else {
-            for (var database : query(server, "postgres", POSTGRES_DATABASES)) {
-                rows.addAll(query(server, database, POSTGRES_COLUMNS));
+            for (var database : query(server, "postgres", POSTGRES_DATABASES_QUERY)) {
+                rows.addAll(query(server, database, POSTGRES_COLUMNS_QUERY));
             }
         }
         return rows.stream()

@@ -19,15 +19,15 @@ import java.util.stream.Collectors;
 final class ServiceIds {
 
     /// Keeps the earlier ids for a restarted client.
-    private static final Path FILE = Path.of("earlier-ids");
+    private static final Path EXCLUDED_IDS_FILE = Path.of("earlier-ids");
 
     /// An id must fit a path, a quoted SQL string and a call line.
-    private static final Pattern USABLE = Pattern.compile("[\\w.~:@=+-]+");
+    private static final Pattern VALID_ID = Pattern.compile("[\\w.~:@=+-]+");
 
     private static final Pattern SPACE = Pattern.compile("\\s");
 
     private final String selector;
-    private volatile Optional<Set<String>> earlier = Optional.empty();
+    private volatile Optional<Set<String>> excludedIds = Optional.empty();
 
     /// @param selector where the response to a write has the id
     ServiceIds(String selector) {
@@ -35,7 +35,7 @@ final class ServiceIds {
     }
 
     /// The id in the response to a write.
-    String assigned(List<String> response) throws RequestException {
+    String assignedId(List<String> response) throws RequestException {
         var body = response.isEmpty() ? "" : response.getFirst();
         boolean isInHeader = selector.equals(SavedValues.LOCATION);
         if (isInHeader && body.isEmpty()) {
@@ -48,7 +48,7 @@ final class ServiceIds {
         } catch (RequestException e) {
             throw RequestException.unreadable(e.getMessage());
         }
-        if (!USABLE.matcher(id).matches()) {
+        if (!VALID_ID.matcher(id).matches()) {
             throw RequestException.unreadable(
                     "cannot save id, because %s selects %s; an id consists of letters, digits and any of _.~:@=+-"
                             .formatted(selector, RequestException.quote(id)));
@@ -58,10 +58,10 @@ final class ServiceIds {
 
     /// Sets the ids that do not count as the client's.
     void exclude(Collection<String> ids) throws RequestException {
-        var words = ids.stream().map(ServiceIds::word).toList();
+        var words = ids.stream().map(ServiceIds::replaceWhitespace).toList();
         try {
             Files.write(
-                    FILE,
+                    EXCLUDED_IDS_FILE,
                     words,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
@@ -72,28 +72,28 @@ final class ServiceIds {
         } catch (IOException e) {
             throw new RequestException("the client cannot store the earlier ids: " + e);
         }
-        earlier = Optional.of(Set.copyOf(words));
+        excludedIds = Optional.of(Set.copyOf(words));
     }
 
     /// Keeps the client's ids among some values, separated by spaces.
     Function<List<String>, String> filter() throws RequestException {
-        if (earlier.isEmpty()) {
+        if (excludedIds.isEmpty()) {
             try {
-                earlier = Optional.of(Set.copyOf(Files.readAllLines(FILE)));
+                excludedIds = Optional.of(Set.copyOf(Files.readAllLines(EXCLUDED_IDS_FILE)));
             } catch (IOException e) {
                 throw RequestException.unreadable(
                         "the client has lost the ids that existed before its writes: " + e);
             }
         }
-        var excluded = earlier.get();
+        var excluded = excludedIds.get();
         return values ->
                 values.stream()
-                        .map(ServiceIds::word)
+                        .map(ServiceIds::replaceWhitespace)
                         .filter(it -> !excluded.contains(it))
                         .collect(Collectors.joining(" "));
     }
 
-    private static String word(String value) {
+    private static String replaceWhitespace(String value) {
         return SPACE.matcher(value).replaceAll("_");
     }
 }

@@ -117,15 +117,15 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
         var own = filter.apply(values(response));
         if (own.isEmpty()
                 && request.optional("path").isPresent()
-                && !response.stream().allMatch(shape::fits)) {
-            throw unreadable(response);
+                && !response.stream().allMatch(shape::matches)) {
+            throw unreadableResponseError(response);
         }
         return own;
     }
 
     /// The failure of a read whose response has no id, and is unlike those of the warm-up.
-    RequestException unreadable(List<String> response) {
-        if (ErrorBody.isErrorOfRead(response.getLast())) {
+    RequestException unreadableResponseError(List<String> response) {
+        if (ErrorBody.isReadError(response.getLast())) {
             return new RequestException(
                     "'%s' got an error in its body, %s"
                             .formatted(name(), RequestException.quote(response.getLast())));
@@ -155,11 +155,11 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
             }
         }
         if (!isVisible) {
-            throw invisible(id, response);
+            throw idNotVisibleError(id, response);
         }
     }
 
-    RequestException invisible(String id, List<String> response) {
+    RequestException idNotVisibleError(String id, List<String> response) {
         return RequestException.rejected(
                 "the write of %s was acknowledged, but '%s' does not return it; check its request and 'ids'; got %s"
                         .formatted(

@@ -27,15 +27,15 @@ import javax.net.ssl.SSLParameters;
 /// the service, and prints a [ProbeFinding] for its OpenAPI document, for a path that answers, and
 /// for each column in its databases.
 ///
-/// When it has finished, it answers requests on [#PORT]. A declared client waits for that, and so
-/// ends the warm-up.
+/// When it has finished, it answers requests on [#COMPLETION_PORT]. A declared client waits for
+/// that, and so ends the warm-up.
 public final class ServiceProbe {
 
-    public static final int PORT = 8080;
+    public static final int COMPLETION_PORT = 8080;
 
     /// Where FastAPI, NestJS, Fastify, Django REST framework, Flask, swag, Huma, Spring and others
     /// serve their documents.
-    private static final List<String> DOCUMENTS =
+    private static final List<String> OPENAPI_PATHS =
             List.of(
                     "/openapi.json",
                     "/api/openapi.json",
@@ -62,7 +62,7 @@ public final class ServiceProbe {
                     "/docs/swagger-ui-init.js",
                     "/v1/docs/swagger-ui-init.js");
 
-    private static final List<String> HEALTH =
+    private static final List<String> HEALTH_PATHS =
             List.of(
                     "/health",
                     "/healthz",
@@ -76,16 +76,16 @@ public final class ServiceProbe {
                     "/api",
                     "/docs",
                     "/admin/");
-    private static final List<String> PREFIXES = List.of("/api/", "/", "/api/v1/", "/v1/");
+    private static final List<String> API_PREFIXES = List.of("/api/", "/", "/api/v1/", "/v1/");
     private static final List<Integer> TLS_PORTS = List.of(443, 8443);
-    private static final int MOST_TABLES = 25;
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final int MAX_TABLES = 25;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /// A service may create its tables while it already listens.
-    private static final Duration SETTLE = Duration.ofSeconds(2);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
     /// How much later than the first host the others may start.
-    private static final Duration OTHER_HOSTS = Duration.ofSeconds(40);
+    private static final Duration OTHER_HOSTS_TIMEOUT = Duration.ofSeconds(40);
 
     private final DriverArguments settings;
     private final List<HttpProbe> servers = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class ServiceProbe {
     public static void main(String... arguments)
             throws InterruptedException, GeneralSecurityException, IOException {
         new ServiceProbe(DriverArguments.of(arguments)).examine();
-        var finished = HttpServer.create(new InetSocketAddress(PORT), 0);
+        var finished = HttpServer.create(new InetSocketAddress(COMPLETION_PORT), 0);
         finished.createContext(
                 "/",
                 exchange -> {
@@ -127,15 +127,15 @@ public final class ServiceProbe {
 
     private void examine() throws InterruptedException {
         var paths =
-                Stream.concat(settings.words("health").stream(), HEALTH.stream())
+                Stream.concat(settings.words("health").stream(), HEALTH_PATHS.stream())
                         .distinct()
                         .toList();
         awaitHosts(paths);
-        Thread.sleep(SETTLE);
+        Thread.sleep(SETTLE_TIME);
         var tables = new LinkedHashSet<String>();
         for (var database : settings.words("databases")) {
             try {
-                for (var column : SchemaProbe.columns(settings.below("database." + database))) {
+                for (var column : SchemaProbe.columns(settings.section("database." + database))) {
                     print(column);
                     tables.add(column.table().name());
                 }
@@ -150,15 +150,15 @@ public final class ServiceProbe {
                 continue; // It serves the same application without TLS.
             }
             if (server.isUp(paths)) {
-                var health = server.health(paths);
+                var health = server.firstHealthyPage(paths);
                 health.ifPresent(_ -> plainHosts.add(host));
                 health.ifPresentOrElse(
-                        ServiceProbe::print, () -> print(new Failure(host, server.failure())));
+                        ServiceProbe::print, () -> print(new Failure(host, server.lastFailure())));
                 if (!printDocuments(server)) {
                     printCollections(server, tables);
                 }
             } else {
-                print(new Failure(host, server.failure()));
+                print(new Failure(host, server.lastFailure()));
             }
         }
     }
@@ -171,7 +171,7 @@ public final class ServiceProbe {
                         .map(it -> it.server().host())
                         .collect(Collectors.toCollection(LinkedHashSet::new));
         long end = System.nanoTime() + settings.duration("wait").toNanos();
-        for (; System.nanoTime() < end; Thread.sleep(POLL)) {
+        for (; System.nanoTime() < end; Thread.sleep(POLL_INTERVAL)) {
             for (var server : servers) {
                 var host = server.server().host();
                 if (waiting.contains(host) && server.isUp(paths)) {
@@ -180,7 +180,7 @@ public final class ServiceProbe {
                         return;
                     }
                     if (host.equals(servers.getFirst().server().host())) {
-                        end = Math.min(end, System.nanoTime() + OTHER_HOSTS.toNanos());
+                        end = Math.min(end, System.nanoTime() + OTHER_HOSTS_TIMEOUT.toNanos());
                     }
                 }
             }
@@ -190,9 +190,9 @@ public final class ServiceProbe {
     /// @return whether there is one
     private static boolean printDocuments(HttpProbe server) throws InterruptedException {
         boolean isFound = false;
-        for (var path : DOCUMENTS) {
+        for (var path : OPENAPI_PATHS) {
             var page =
-                    server.page(Purpose.DOCUMENT, path)
+                    server.fetchPage(Purpose.DOCUMENT, path)
                             .filter(it ->
                                     !it.body().stripLeading().startsWith("<")
                                             && it.body().contains("paths"));
@@ -207,7 +207,7 @@ public final class ServiceProbe {
             throws InterruptedException {
         var nouns =
                 tables.stream()
-                        .limit(MOST_TABLES)
+                        .limit(MAX_TABLES)
                         .map(it -> it.toLowerCase(Locale.ROOT))
                         // Django begins the name of a table with that of its application.
                         .flatMap(it -> Stream.concat(Stream.of(it), Stream.of(it.split("_", 2))))
@@ -216,8 +216,8 @@ public final class ServiceProbe {
                         .distinct()
                         .toList();
         for (var noun : nouns) {
-            for (var prefix : PREFIXES) {
-                server.page(Purpose.COLLECTION, prefix + noun)
+            for (var prefix : API_PREFIXES) {
+                server.fetchPage(Purpose.COLLECTION, prefix + noun)
                         .filter(it ->
                                 Stream.of("[", "{").anyMatch(it.body().stripLeading()::startsWith))
                         .ifPresent(ServiceProbe::print);

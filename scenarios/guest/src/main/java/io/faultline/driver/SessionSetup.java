@@ -8,14 +8,14 @@ import java.util.Set;
 /// and a login. They are repeated when the service responds with status 401.
 final class SessionSetup {
     private final List<DriverArguments> steps;
-    private final SavedValues saved;
+    private final SavedValues savedValues;
 
     /// The steps that have succeeded once. A service may refuse them later, as a second
     /// registration.
-    private final Set<DriverArguments> succeeded = new HashSet<>();
+    private final Set<DriverArguments> succeededSteps = new HashSet<>();
 
     private final boolean isRestart;
-    private int completions;
+    private int completionCount;
 
     /// Sends a request without any set-up, and returns the body of a successful response.
     @FunctionalInterface
@@ -26,11 +26,11 @@ final class SessionSetup {
     /// @param isRestart whether an earlier process of the client may have run the steps
     SessionSetup(DriverArguments settings, boolean isRestart) {
         this.isRestart = isRestart;
-        steps = settings.words("steps").stream().map(settings::below).toList();
-        saved =
+        steps = settings.words("steps").stream().map(settings::section).toList();
+        savedValues =
                 new SavedValues(
                         steps.stream()
-                                .flatMap(it -> it.below("save").values().keySet().stream())
+                                .flatMap(it -> it.section("save").values().keySet().stream())
                                 .toList());
     }
 
@@ -38,36 +38,37 @@ final class SessionSetup {
         return steps.isEmpty();
     }
 
-    SavedValues saved() {
-        return saved;
+    SavedValues savedValues() {
+        return savedValues;
     }
 
     /// Runs the steps, unless they have run since the caller last saw them complete.
     ///
     /// @param known the result of the caller's last call; 0 to run them only if they never have
     /// @return how often they have completed
-    synchronized int runAfter(int known, Sender sender)
+    synchronized int runUnlessCompletedSince(int known, Sender sender)
             throws RequestException, InterruptedException {
-        if (completions == known) {
+        if (completionCount == known) {
             for (var step : steps) {
                 run(step, sender);
             }
-            completions++;
+            completionCount++;
         }
-        return completions;
+        return completionCount;
     }
 
     private void run(DriverArguments step, Sender sender)
             throws RequestException, InterruptedException {
-        var wanted = step.below("save").values();
+        var wanted = step.section("save").values();
         try {
             var body = sender.send(step);
             for (var each : wanted.entrySet()) {
-                saved.put(each.getKey(), SavedValues.select(body, each.getKey(), each.getValue()));
+                savedValues.put(
+                        each.getKey(), SavedValues.select(body, each.getKey(), each.getValue()));
             }
-            succeeded.add(step);
+            succeededSteps.add(step);
         } catch (RequestException e) {
-            boolean isRepeated = succeeded.contains(step) || isRestart && wanted.isEmpty();
+            boolean isRepeated = succeededSteps.contains(step) || isRestart && wanted.isEmpty();
             if (!isRepeated || e.reason() != RequestException.Cause.REJECTED) {
                 // The operation that needed the set-up was never sent.
                 throw new RequestException(e.reason(), "setup: " + e.getMessage(), true);

@@ -24,12 +24,12 @@ final class SetMix implements OperationMix {
     private final Optional<ServiceOperation> copy;
 
     /// Present if the service assigns the ids.
-    private final Optional<ServiceIds> assigned;
+    private final Optional<ServiceIds> serviceAssignedIds;
 
-    private Map<String, String> first = Map.of();
+    private Map<String, String> warmUpWrite = Map.of();
 
     /// Whether the response to a look-up contained the id during the warm-up.
-    private boolean repeatsId;
+    private boolean lookupEchoesId;
 
     SetMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
@@ -37,16 +37,16 @@ final class SetMix implements OperationMix {
         list = endpoints.get("list");
         read = Optional.ofNullable(endpoints.get("read"));
         copy = Optional.ofNullable(endpoints.get("copy"));
-        assigned = write.request().optional("save.id").map(ServiceIds::new);
+        serviceAssignedIds = write.request().optional("save.id").map(ServiceIds::new);
     }
 
     @Override
     public void prepare(ClientSession session) throws RequestException, InterruptedException {
-        if (first.isEmpty()) {
-            first = add(session);
+        if (warmUpWrite.isEmpty()) {
+            warmUpWrite = add(session);
         }
         try {
-            list.requireVisible(first.get(ID), first);
+            list.requireVisible(warmUpWrite.get(ID), warmUpWrite);
         } catch (RequestException e) {
             if (e.reason() == RequestException.Cause.REJECTED) {
                 new GuestReport.WriteDeferred().send();
@@ -54,10 +54,10 @@ final class SetMix implements OperationMix {
             throw e;
         }
         if (copy.isPresent()) {
-            copy.get().requireVisible(first.get(ID), first);
+            copy.get().requireVisible(warmUpWrite.get(ID), warmUpWrite);
         }
-        if (assigned.isPresent()) {
-            prepare(assigned.get());
+        if (serviceAssignedIds.isPresent()) {
+            prepare(serviceAssignedIds.get());
         } else if (read.isPresent()) {
             prepare(read.get());
         }
@@ -65,7 +65,7 @@ final class SetMix implements OperationMix {
 
     private void prepare(ServiceIds service) throws RequestException, InterruptedException {
         if (read.isPresent()) {
-            read.get().requireVisible(first.get(ID), first);
+            read.get().requireVisible(warmUpWrite.get(ID), warmUpWrite);
         }
         var earlier = new ArrayList<String>();
         for (var place : Stream.concat(Stream.of(list), copy.stream()).toList()) {
@@ -73,17 +73,22 @@ final class SetMix implements OperationMix {
                 earlier.addAll(place.values(place.send(server, Map.of())));
             }
         }
-        earlier.removeIf(first.get(ID)::equals);
+        earlier.removeIf(warmUpWrite.get(ID)::equals);
         service.exclude(earlier);
     }
 
     /// The client's ids in a response, separated by spaces.
-    private String own(ServiceOperation endpoint, List<String> response) throws RequestException {
-        return endpoint.ids(response, assigned.isPresent() ? assigned.get().filter() : ids::own);
+    private String ownIds(ServiceOperation endpoint, List<String> response)
+            throws RequestException {
+        return endpoint.ids(
+                response,
+                serviceAssignedIds.isPresent()
+                        ? serviceAssignedIds.get().filter()
+                        : ids::filterOwnIds);
     }
 
     private void prepare(ServiceOperation lookup) throws RequestException, InterruptedException {
-        var unused = ids.next(ids.anyKey());
+        var unused = ids.nextWriteValues(ids.randomKey());
         boolean isVisible = false;
         List<String> response = List.of();
         for (var server : lookup.servers()) {
@@ -94,13 +99,13 @@ final class SetMix implements OperationMix {
                         "'read' finds %s, which was never written; it must return status 404, or have 'ids'"
                                 .formatted(unused.get(ID)));
             }
-            response = lookup.send(server, first);
+            response = lookup.send(server, warmUpWrite);
             lookup.shape().learn(response);
-            repeatsId |= ids.in(response).contains(first.get(ID));
-            isVisible |= isFound(first, response);
+            lookupEchoesId |= ids.in(response).contains(warmUpWrite.get(ID));
+            isVisible |= isFound(warmUpWrite, response);
         }
         if (!isVisible) {
-            throw lookup.invisible(first.get(ID), response);
+            throw lookup.idNotVisibleError(warmUpWrite.get(ID), response);
         }
     }
 
@@ -108,29 +113,29 @@ final class SetMix implements OperationMix {
             throws RequestException {
         var lookup = read.orElseThrow();
         var id = values.get(ID);
-        if (lookup.hasSelector() || assigned.isPresent()) {
-            return List.of(own(lookup, response).split(" ")).contains(id);
+        if (lookup.hasSelector() || serviceAssignedIds.isPresent()) {
+            return List.of(ownIds(lookup, response).split(" ")).contains(id);
         }
 
         var found = ids.in(response);
         if (found.isEmpty()
                 && response.stream()
                         .anyMatch(it ->
-                                repeatsId
-                                        ? !lookup.shape().fits(it)
+                                lookupEchoesId
+                                        ? !lookup.shape().matches(it)
                                         : lookup.shape().isUnexpectedMarkup(it)
-                                                || ErrorBody.isErrorOfRead(it)
-                                                        && !lookup.shape().fits(it))) {
-            throw lookup.unreadable(response);
+                                                || ErrorBody.isReadError(it)
+                                                        && !lookup.shape().matches(it))) {
+            throw lookup.unreadableResponseError(response);
         }
-        return repeatsId ? found.contains(id) : !response.isEmpty();
+        return lookupEchoesId ? found.contains(id) : !response.isEmpty();
     }
 
     private Map<String, String> add(ClientSession session)
             throws RequestException, InterruptedException {
-        var values = ids.next(ids.anyKey());
+        var values = ids.nextWriteValues(ids.randomKey());
         var what = "add " + ids.client() + " " + values.get(ID);
-        if (assigned.isEmpty()) {
+        if (serviceAssignedIds.isEmpty()) {
             session.call(what, write, values, Decoder.NO_RESULT);
             return values;
         }
@@ -138,7 +143,7 @@ final class SetMix implements OperationMix {
                 KEY,
                 values.get(KEY),
                 ID,
-                session.call(what, write, values, assigned.get()::assigned));
+                session.call(what, write, values, serviceAssignedIds.get()::assignedId));
     }
 
     @Override
@@ -160,12 +165,12 @@ final class SetMix implements OperationMix {
 
     @Override
     public List<Action> finalReads() {
-        var reads = new ArrayList<>(listings("list", list));
-        copy.ifPresent(endpoint -> reads.addAll(listings("scan", endpoint)));
+        var reads = new ArrayList<>(finalListActions("list", list));
+        copy.ifPresent(endpoint -> reads.addAll(finalListActions("scan", endpoint)));
         return reads;
     }
 
-    private List<Action> listings(String verb, ServiceOperation endpoint) {
+    private List<Action> finalListActions(String verb, ServiceOperation endpoint) {
         // A copy on the same server is another place.
         var request = endpoint.request();
         var place =
@@ -183,7 +188,7 @@ final class SetMix implements OperationMix {
                                         endpoint,
                                         List.of(server),
                                         Map.of(),
-                                        response -> own(endpoint, response)))
+                                        response -> ownIds(endpoint, response)))
                 .toList();
     }
 }

@@ -23,26 +23,27 @@ final class SqlTransport implements Transport {
 
     /// The classes of SQLSTATE in which the server rejects a statement or its data, as opposed to
     /// failing itself or losing the connection.
-    private static final List<String> REJECTIONS =
+    private static final List<String> REJECTION_STATE_CLASSES =
             List.of("0A", "21", "22", "23", "25", "27", "3D", "3F", "40", "42", "44", "45", "P0");
 
     /// The classes that prove that a commit was rolled back: a constraint, or a conflict.
-    private static final List<String> ROLLBACKS = List.of("23", "40");
+    private static final List<String> ROLLBACK_STATE_CLASSES = List.of("23", "40");
 
     /// `statement_completion_unknown`.
-    private static final String UNKNOWN = "40003";
+    private static final String COMPLETION_UNKNOWN_STATE = "40003";
 
     /// A connection that was unused for longer is closed. Otherwise the final read would be the
     /// first to notice an old crash, and would count as an outage.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    /// @param since a reading of [System#nanoTime]
-    private record Idle(Connection connection, long since) {}
+    /// @param sinceNanos a reading of [System#nanoTime]
+    private record Idle(Connection connection, long sinceNanos) {}
 
     private final DriverArguments settings;
     private final Duration timeout;
-    private final Map<String, Queue<Idle>> idle = new ConcurrentHashMap<>(); // never iterated
-    private volatile String lastConnected = "";
+    private final Map<String, Queue<Idle>> idleConnections =
+            new ConcurrentHashMap<>(); // never iterated
+    private volatile String lastConnectedHost = "";
 
     SqlTransport(DriverArguments settings) {
         this.settings = settings;
@@ -56,7 +57,7 @@ final class SqlTransport implements Transport {
     }
 
     @Override
-    public int retries() {
+    public int maxRetries() {
         return 0;
     }
 
@@ -65,35 +66,37 @@ final class SqlTransport implements Transport {
             throws RequestException {
         var query = Placeholders.fill(request.text("query"), values);
         var what = "%s on %s".formatted(RequestException.quote(query), server);
-        var pool = idle.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
+        var pool = idleConnections.computeIfAbsent(server, _ -> new ConcurrentLinkedQueue<>());
         var pooled = pool.poll();
-        while (pooled != null && System.nanoTime() - pooled.since() > IDLE_TIMEOUT.toNanos()) {
+        while (pooled != null && System.nanoTime() - pooled.sinceNanos() > IDLE_TIMEOUT.toNanos()) {
             close(pooled.connection());
             pooled = pool.poll();
         }
         var connection = pooled == null ? connect(server, what) : pooled.connection();
         // The statement may commit by itself, before its error.
         var harmless =
-                query.toLowerCase(Locale.ROOT).contains("commit") ? List.<String>of() : REJECTIONS;
+                query.toLowerCase(Locale.ROOT).contains("commit")
+                        ? List.<String>of()
+                        : REJECTION_STATE_CLASSES;
         try {
             var rows = execute(connection, query);
-            harmless = ROLLBACKS;
+            harmless = ROLLBACK_STATE_CLASSES;
             connection.commit();
             pool.add(new Idle(connection, System.nanoTime()));
             return new Answer(what + " was committed", rows);
         } catch (SQLException e) {
             close(connection);
             throw new RequestException(
-                    isIn(REJECTIONS, e) ? Cause.REJECTED : Cause.UNAVAILABLE,
+                    hasStateClass(REJECTION_STATE_CLASSES, e) ? Cause.REJECTED : Cause.UNAVAILABLE,
                     what + " failed: " + e.getMessage(),
-                    isIn(harmless, e));
+                    hasStateClass(harmless, e));
         }
     }
 
-    private static boolean isIn(List<String> classes, SQLException failure) {
+    private static boolean hasStateClass(List<String> classes, SQLException failure) {
         var state = failure.getSQLState();
         return state != null
-                && !state.equals(UNKNOWN)
+                && !state.equals(COMPLETION_UNKNOWN_STATE)
                 && classes.stream().anyMatch(state::startsWith);
     }
 
@@ -123,11 +126,11 @@ final class SqlTransport implements Transport {
         boolean mustBePrimary = server.equals(PRIMARY);
         var failures = new ArrayList<String>();
         var hosts = new ArrayList<>(mustBePrimary ? settings.words("hosts") : List.of(server));
-        Collections.rotate(hosts, -Math.max(0, hosts.indexOf(lastConnected)));
+        Collections.rotate(hosts, -Math.max(0, hosts.indexOf(lastConnectedHost)));
         for (var host : hosts) {
             try {
                 var connection = open(host, mustBePrimary);
-                lastConnected = host;
+                lastConnectedHost = host;
                 return connection;
             } catch (SQLException e) {
                 failures.add((mustBePrimary ? host + ": " : "") + e.getMessage());

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 /// operations with the lists that were read.
 final class TransactionMix implements OperationMix {
 
-    private static final int LONGEST_TRANSACTION = 4;
+    private static final int MAX_TRANSACTION_STEPS = 4;
     private static final int READS_PER_FINAL_TRANSACTION = 8;
 
     /// After this many appends a list is replaced by a new one, so that reads stay short.
-    private static final int LONGEST_LIST = 16;
+    private static final int MAX_LIST_LENGTH = 16;
 
     /// @param item 0 for a read
     private record Step(String key, long item) {
@@ -41,45 +41,46 @@ final class TransactionMix implements OperationMix {
 
     private final UniqueIds ids;
     private final ServiceOperation transaction;
-    private final List<String> used = new ArrayList<>();
-    private final String[] active;
-    private final int[] appends;
-    private Step first;
+    private final List<String> usedKeys = new ArrayList<>();
+    private final String[] activeKeys;
+    private final int[] appendCounts;
+    private Step warmUpAppend;
 
     TransactionMix(UniqueIds ids, Map<String, ServiceOperation> endpoints) {
         this.ids = ids;
         transaction = endpoints.get("transaction");
-        active = new String[ids.keys().size()];
-        appends = new int[active.length];
+        activeKeys = new String[ids.keys().size()];
+        appendCounts = new int[activeKeys.length];
     }
 
     private synchronized Step next(boolean isRead) {
-        int slot = ThreadLocalRandom.current().nextInt(active.length);
-        if (active[slot] == null || appends[slot] == LONGEST_LIST) {
-            active[slot] = ids.client() + "-k" + ids.nextNumber();
-            appends[slot] = 0;
-            used.add(active[slot]);
+        int slot = ThreadLocalRandom.current().nextInt(activeKeys.length);
+        if (activeKeys[slot] == null || appendCounts[slot] == MAX_LIST_LENGTH) {
+            activeKeys[slot] = ids.client() + "-k" + ids.nextNumber();
+            appendCounts[slot] = 0;
+            usedKeys.add(activeKeys[slot]);
         }
-        appends[slot] += isRead ? 0 : 1;
-        return new Step(active[slot], isRead ? 0 : ids.nextNumber());
+        appendCounts[slot] += isRead ? 0 : 1;
+        return new Step(activeKeys[slot], isRead ? 0 : ids.nextNumber());
     }
 
     @Override
     public void prepare(ClientSession session) throws RequestException, InterruptedException {
-        if (first == null) {
+        if (warmUpAppend == null) {
             var append = next(false);
             run(session, List.of(append));
-            first = append;
+            warmUpAppend = append;
         }
-        var read = List.of(new Step(first.key, 0));
+        var read = List.of(new Step(warmUpAppend.key, 0));
         boolean isVisible = false;
         for (var server : transaction.servers()) {
-            isVisible |= !lists(read, transaction.send(server, values(read))).equals("[]");
+            isVisible |=
+                    !extractReadLists(read, transaction.send(server, values(read))).equals("[]");
         }
         if (!isVisible) {
             throw new RequestException(
                     "'%s' was acknowledged, but a later transaction reads an empty list"
-                            .formatted(first));
+                            .formatted(warmUpAppend));
         }
     }
 
@@ -94,7 +95,7 @@ final class TransactionMix implements OperationMix {
         run(
                 session,
                 Stream.generate(() -> next(random.nextBoolean()))
-                        .limit(1 + random.nextInt(LONGEST_TRANSACTION))
+                        .limit(1 + random.nextInt(MAX_TRANSACTION_STEPS))
                         .toList());
     }
 
@@ -107,7 +108,7 @@ final class TransactionMix implements OperationMix {
                         + steps.stream().map(Step::toString).collect(Collectors.joining(", ")),
                 transaction,
                 values(steps),
-                response -> lists(steps, response));
+                response -> extractReadLists(steps, response));
     }
 
     private Map<String, String> values(List<Step> steps) {
@@ -118,7 +119,8 @@ final class TransactionMix implements OperationMix {
                 steps.stream().map(Step::json).collect(Collectors.joining(",", "[", "]")));
     }
 
-    private String lists(List<Step> steps, List<String> response) throws RequestException {
+    private String extractReadLists(List<Step> steps, List<String> response)
+            throws RequestException {
         var completed = transaction.select(response.getFirst()).orElse(List.of());
         var lists = new ArrayList<String>();
         for (int i = 0; i < steps.size(); i++) {
@@ -143,7 +145,7 @@ final class TransactionMix implements OperationMix {
 
     @Override
     public synchronized List<Action> finalReads() {
-        return used.stream()
+        return usedKeys.stream()
                 .map(key -> new Step(key, 0))
                 .gather(Gatherers.windowFixed(READS_PER_FINAL_TRANSACTION))
                 .<Action>map(reads -> session -> run(session, reads))

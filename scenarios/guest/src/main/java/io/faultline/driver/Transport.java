@@ -14,7 +14,7 @@ interface Transport {
     List<String> servers(DriverArguments request);
 
     /// How often a failed request may be sent again.
-    int retries();
+    int maxRetries();
 
     default RetryDelays retryDelays() {
         return RetryDelays.DEFAULT;
@@ -22,10 +22,10 @@ interface Transport {
 
     /// A successful response.
     ///
-    /// @param account a human-readable description of the request and its status
+    /// @param description a human-readable description of the request and its status
     /// @param documents the body of the response, all records of a topic, or the first column of
     ///   all rows; empty if nothing was found
-    record Answer(String account, List<String> documents) {}
+    record Answer(String description, List<String> documents) {}
 
     /// Sends a request once.
     ///

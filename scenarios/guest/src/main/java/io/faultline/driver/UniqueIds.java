@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
 /// `orders-k2-17`, and recognises those ids in responses.
 final class UniqueIds {
 
-    private static final long RESTART_RANGE = 1_000_000_000;
+    private static final long IDS_PER_RESTART = 1_000_000_000;
 
     private final String client;
     private final IdFormat format;
     private final String prefix;
     private final List<String> keys;
     private final AtomicLong count;
-    private final Pattern id;
+    private final Pattern idPattern;
 
     /// @param isRestart whether an earlier process may have used the first numbers
     /// @param index its position among the clients
@@ -29,12 +29,12 @@ final class UniqueIds {
         this.format = format;
         prefix = format.prefix(client, index);
         var pattern = Pattern.quote(prefix) + format.suffixPattern();
-        id =
+        idPattern =
                 Pattern.compile(
                         format == IdFormat.TEXT
                                 ? pattern
                                 : "(?<!\\p{Alnum})" + pattern + "(?!\\p{Alnum})");
-        long restarts = format == IdFormat.TEXT ? RESTART_RANGE : IdFormat.RANGE / 3;
+        long restarts = format == IdFormat.TEXT ? IDS_PER_RESTART : IdFormat.IDS_PER_CLIENT / 3;
         this.keys = IntStream.rangeClosed(1, keys).mapToObj(i -> client + "-k" + i).toList();
         count =
                 new AtomicLong(
@@ -51,7 +51,7 @@ final class UniqueIds {
         return keys;
     }
 
-    String anyKey() {
+    String randomKey() {
         return keys.get(ThreadLocalRandom.current().nextInt(keys.size()));
     }
 
@@ -60,26 +60,26 @@ final class UniqueIds {
     }
 
     /// The placeholders of a new write.
-    Map<String, String> next(String key) {
+    Map<String, String> nextWriteValues(String key) {
         return Map.of(Placeholders.KEY, key, Placeholders.ID, format.id(prefix, key, nextNumber()));
     }
 
     /// The client's ids anywhere in some documents.
     List<String> in(List<String> documents) {
         return documents.stream()
-                .flatMap(it -> id.matcher(it).results())
+                .flatMap(it -> idPattern.matcher(it).results())
                 .map(MatchResult::group)
                 .toList();
     }
 
     /// Leaves out the data that the service had before, and that of other clients.
-    String own(List<String> values) {
+    String filterOwnIds(List<String> values) {
         return values.stream()
                 .filter(it ->
                         format == IdFormat.TEXT
                                 ? it.startsWith(prefix)
                                         && it.chars().noneMatch(Character::isWhitespace)
-                                : id.matcher(it).matches())
+                                : idPattern.matcher(it).matches())
                 .collect(Collectors.joining(" "));
     }
 }

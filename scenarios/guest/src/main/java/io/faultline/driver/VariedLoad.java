@@ -10,7 +10,7 @@ import java.util.StringJoiner;
 public final class VariedLoad {
 
     /// The system property from which [Pacing] reads the profile.
-    public static final String PROPERTY = "faultline.load";
+    public static final String PROFILE_PROPERTY = "faultline.load";
 
     private final String profile;
 
@@ -25,8 +25,8 @@ public final class VariedLoad {
     boolean awaitUnlessQuiet(Duration pause, Duration step) throws InterruptedException {
         var left = pause.isNegative() ? Duration.ZERO : pause;
         do {
-            if (System.getProperty(PROPERTY) == null && RunPhase.CHAOS.hasBegun()) {
-                System.setProperty(PROPERTY, startingAt(System.currentTimeMillis()));
+            if (System.getProperty(PROFILE_PROPERTY) == null && RunPhase.CHAOS.hasBegun()) {
+                System.setProperty(PROFILE_PROPERTY, profileStartingAt(System.currentTimeMillis()));
             }
             Pacing.sleep(left.compareTo(step) < 0 ? left : step);
             if (RunPhase.QUIET.hasBegun()) {
@@ -37,7 +37,7 @@ public final class VariedLoad {
         return true;
     }
 
-    private String startingAt(long start) {
+    private String profileStartingAt(long start) {
         var words = profile.split(" ");
         var shifted = new StringJoiner(" ");
         for (int i = 0; i < words.length; i++) {

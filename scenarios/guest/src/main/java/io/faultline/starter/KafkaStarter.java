@@ -26,7 +26,7 @@ public final class KafkaStarter {
     private static final String META_PROPERTIES = "meta.properties";
 
     /// Exists while the storage is being formatted.
-    private static final Path UNFINISHED = Path.of("formatting").toAbsolutePath();
+    private static final Path FORMATTING_MARKER = Path.of("formatting").toAbsolutePath();
 
     private KafkaStarter() {}
 
@@ -35,7 +35,7 @@ public final class KafkaStarter {
     public static void main(String[] arguments) throws Throwable {
         var directories = directories(Path.of(arguments[0]));
         try {
-            if (Files.exists(UNFINISHED)
+            if (Files.exists(FORMATTING_MARKER)
                     || directories.stream().noneMatch(KafkaStarter::isFormatted)) {
                 format(arguments[0], directories);
             }
@@ -66,8 +66,8 @@ public final class KafkaStarter {
 
     private static void format(String settings, List<Path> directories)
             throws IOException, ReflectiveOperationException {
-        Files.write(UNFINISHED, new byte[0]);
-        sync(UNFINISHED.getParent());
+        Files.write(FORMATTING_MARKER, new byte[0]);
+        sync(FORMATTING_MARKER.getParent());
         for (var directory : directories) {
             Files.deleteIfExists(directory.resolve(META_PROPERTIES));
         }
@@ -89,8 +89,8 @@ public final class KafkaStarter {
                 sync(at);
             }
         }
-        Files.delete(UNFINISHED);
-        sync(UNFINISHED.getParent());
+        Files.delete(FORMATTING_MARKER);
+        sync(FORMATTING_MARKER.getParent());
     }
 
     private static void sync(Path path) throws IOException {

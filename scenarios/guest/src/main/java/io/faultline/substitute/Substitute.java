@@ -11,24 +11,24 @@ import java.nio.charset.StandardCharsets;
 /// Defines the lines that each prints at startup and for an unsupported request.
 ///
 /// The RocksDB substitute runs inside a user's program, so each call and field access in
-/// [#announce] and [#refuse] is a preemption point of that program.
+/// [#printBanner] and [#reportUnsupported] is a preemption point of that program.
 public enum Substitute {
     POSTGRES("PostgreSQL", "H2"),
     REDIS("Redis", "jedis-mock"),
     /// Runs inside a program instead of on a separate host.
     ROCKSDB("RocksDB", "the simulated disk");
 
-    private final String original;
+    private final String serviceName;
     private final String library;
 
-    Substitute(String original, String library) {
-        this.original = original;
+    Substitute(String serviceName, String library) {
+        this.serviceName = serviceName;
         this.library = library;
     }
 
     /// Printed at every start.
     public String banner() {
-        return "Faultline's substitute for " + original + ", built on " + library;
+        return "Faultline's substitute for " + serviceName + ", built on " + library;
     }
 
     /// Tells the reader of a summary or report what was substituted on a host.
@@ -39,8 +39,8 @@ public enum Substitute {
     }
 
     /// The beginning of every line about an unsupported request.
-    private String refusal() {
-        return "Faultline's substitute for " + original + " does not support ";
+    private String unsupportedPrefix() {
+        return "Faultline's substitute for " + serviceName + " does not support ";
     }
 
     /// Prints and reports that a request is unsupported, which makes the run inconclusive.
@@ -48,15 +48,17 @@ public enum Substitute {
     /// @param what the missing feature
     /// @param request the statement or command
     /// @return the message for the client
-    public String refuse(String what, String request) {
-        var line = String.join(" ", (refusal() + what + ": " + request).strip().split("\\s+"));
+    public String reportUnsupported(String what, String request) {
+        var line =
+                String.join(
+                        " ", (unsupportedPrefix() + what + ": " + request).strip().split("\\s+"));
         print(line);
         new RequestUnsupported(line).send();
         return line;
     }
 
     /// Prints the banner.
-    public void announce() {
+    public void printBanner() {
         print(banner());
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 public final class TrainingServer {
 
     private static final int PORT = 8080;
-    private static final Path ITEMS = Path.of("items");
+    private static final Path ITEMS_FILE = Path.of("items");
 
     private TrainingServer() {}
 
@@ -33,7 +33,7 @@ public final class TrainingServer {
 
     private static void append(String text) throws IOException {
         Files.writeString(
-                ITEMS,
+                ITEMS_FILE,
                 text,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND,
@@ -50,7 +50,7 @@ public final class TrainingServer {
             } else {
                 // A stack trace shows whether the JDK's modules look the same in every worker.
                 Thread.dumpStack();
-                body = "[" + String.join(",", Files.readAllLines(ITEMS)) + "]";
+                body = "[" + String.join(",", Files.readAllLines(ITEMS_FILE)) + "]";
             }
             var bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, bytes.length);

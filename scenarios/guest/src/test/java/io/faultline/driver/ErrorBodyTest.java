@@ -32,7 +32,7 @@ class ErrorBodyTest {
                 "<?xml version='1.0'?><methodResponse><fault/></methodResponse>"
             })
     void theUsualFormsOfAnErrorAreRecognised(String body) {
-        assertThat(ErrorBody.isErrorOfWrite(body, MUTATION)).isTrue();
+        assertThat(ErrorBody.isWriteError(body, MUTATION)).isTrue();
     }
 
     @ParameterizedTest
@@ -46,13 +46,13 @@ class ErrorBodyTest {
                         "<result><errors/></result>", "<p>no error<br>"
             })
     void aSuccessThatMentionsErrorsIsNoError(String body) {
-        assertThat(ErrorBody.isErrorOfWrite(body, MUTATION)).isFalse();
+        assertThat(ErrorBody.isWriteError(body, MUTATION)).isFalse();
     }
 
     @Test
     void aFieldThatRepeatsTheRequestIsData() {
         var item = "{\"error\":\"disk full\"}";
 
-        assertThat(ErrorBody.isErrorOfWrite(item, item)).isFalse();
+        assertThat(ErrorBody.isWriteError(item, item)).isFalse();
     }
 }

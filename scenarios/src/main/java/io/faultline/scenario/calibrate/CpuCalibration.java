@@ -32,25 +32,25 @@ import java.util.TreeMap;
 /// @param costs by program; only those that have served requests
 public record CpuCalibration(SequencedMap<String, Costs> costs) {
 
-    private static final MathContext DIGITS = new MathContext(2);
+    private static final MathContext PRECISION = new MathContext(2);
 
     /// A kind of request gets its own cost if that differs from the usual one by this factor.
-    private static final double DISTINCT = 1.5;
+    private static final double DISTINCT_COST_FACTOR = 1.5;
 
     /// Fewer requests of a kind are probably part of the start-up.
-    private static final int LEAST_REQUESTS = 5;
+    private static final int MIN_REQUESTS = 5;
 
     /// A host has computed much if it exceeds both of these, and twice what it was charged.
-    private static final long MUCH_PER_REQUEST = Duration.ofMillis(2).toNanos();
+    private static final long WARNING_NANOS_PER_REQUEST = Duration.ofMillis(2).toNanos();
 
-    private static final long MUCH = Duration.ofMillis(500).toNanos();
+    private static final long WARNING_TOTAL_NANOS = Duration.ofMillis(500).toNanos();
 
     /// @param requests what the replicas measured together, by descending total time
     public record Costs(CpuSettings settings, List<Requests> requests) {}
 
     /// The scenario to measure: without faults, checks or declared costs, so that requests overlap
     /// as little as possible.
-    public static Scenario unloaded(Scenario scenario) {
+    public static Scenario measurementScenario(Scenario scenario) {
         return BaselineFailure.withoutFaults(scenario)
                 .withPrograms(programs -> {
                     var free = new LinkedHashMap<>(programs.programs());
@@ -65,9 +65,10 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
         for (var name : programs.programs().keySet()) {
             var own =
                     usages.stream().filter(it -> programs.hosts(name).contains(it.host())).toList();
-            var kinds = merged(own);
+            var kinds = mergeRequests(own);
             if (!kinds.isEmpty()) {
-                int cores = programs.whole(name).cpu().orElse(CpuSettings.FREE).cores();
+                int cores =
+                        programs.resolvedSettings(name).cpu().orElse(CpuSettings.ZERO_COST).cores();
                 long start =
                         own.stream()
                                 .filter(it -> !it.requests().isEmpty())
@@ -80,13 +81,13 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
         return new CpuCalibration(costs);
     }
 
-    private static List<Requests> merged(List<CpuUsage> usages) {
+    private static List<Requests> mergeRequests(List<CpuUsage> usages) {
         var kinds = new TreeMap<String, Requests>();
         usages.stream()
                 .flatMap(it -> it.requests().stream())
-                .forEach(it -> kinds.merge(it.kind(), it, Requests::and));
+                .forEach(it -> kinds.merge(it.kind(), it, Requests::merge));
         return kinds.values().stream()
-                .filter(it -> it.count() >= LEAST_REQUESTS)
+                .filter(it -> it.count() >= MIN_REQUESTS)
                 .sorted(Comparator.comparingLong(it -> -it.mean() * it.count()))
                 .toList();
     }
@@ -109,7 +110,8 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
                             .mapToLong(it -> it.getValue().toNanos())
                             .findFirst()
                             .orElse(usual);
-            if (Math.max(kind.mean(), inherited) > DISTINCT * Math.min(kind.mean(), inherited)) {
+            if (Math.max(kind.mean(), inherited)
+                    > DISTINCT_COST_FACTOR * Math.min(kind.mean(), inherited)) {
                 listed.put(kind.kind(), rounded(kind.mean()));
             }
         }
@@ -117,17 +119,18 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
     }
 
     private static Duration rounded(long nanos) {
-        return Duration.ofNanos(BigDecimal.valueOf(nanos).round(DIGITS).longValue());
+        return Duration.ofNanos(BigDecimal.valueOf(nanos).round(PRECISION).longValue());
     }
 
     /// The settings as overrides, by path.
     public SequencedMap<String, String> overrides() {
         var overrides = new LinkedHashMap<String, String>();
-        costs.forEach((name, it) -> overrides.put("programs." + name + ".cpu", flow(it.settings)));
+        costs.forEach(
+                (name, it) -> overrides.put("programs." + name + ".cpu", toFlowYaml(it.settings)));
         return overrides;
     }
 
-    private static String flow(CpuSettings settings) {
+    private static String toFlowYaml(CpuSettings settings) {
         var tree = Unbinder.tree(settings);
         return YamlWriter.flow(
                 Parameters.protect(
@@ -146,14 +149,15 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
                                         name,
                                         kind.kind().isEmpty()
                                                 ? "(other)"
-                                                : Printable.of(kind.kind()),
+                                                : Printable.sanitize(kind.kind()),
                                         Quantity.count(kind.count()),
                                         Quantity.time(kind.mean()),
                                         Quantity.time(kind.median())))));
         var lines = new ArrayList<>(TextColumns.aligned(rows));
         lines.add("");
         lines.add("programs:");
-        costs.forEach((name, it) -> lines.add("  " + name + ":\n    cpu: " + flow(it.settings)));
+        costs.forEach(
+                (name, it) -> lines.add("  " + name + ":\n    cpu: " + toFlowYaml(it.settings)));
         return String.join("\n", lines) + "\n";
     }
 
@@ -164,13 +168,13 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
                 .with(
                         "programs",
                         costs.entrySet().stream().map(it -> json(it.getKey(), it.getValue())))
-                .text();
+                .toIndentedJson();
     }
 
     private static JsonObject json(String program, Costs costs) {
         return new JsonObject()
                 .with("name", program)
-                .with("cpu", flow(costs.settings))
+                .with("cpu", toFlowYaml(costs.settings))
                 .with(
                         "requests",
                         costs.requests.stream()
@@ -183,18 +187,20 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
     }
 
     /// Names the hosts whose requests took much more processor time than the run charged for them.
-    public static Optional<String> uncharged(List<CpuUsage> usages) {
+    public static Optional<String> unchargedCpuWarning(List<CpuUsage> usages) {
         var hosts = new ArrayList<String>();
         for (var usage : usages) {
             long total =
                     usage.requests().stream()
                             .filter(it ->
-                                    it.count() >= LEAST_REQUESTS
+                                    it.count() >= MIN_REQUESTS
                                             && it.median()
-                                                    > Math.max(MUCH_PER_REQUEST, 2 * it.charged()))
+                                                    > Math.max(
+                                                            WARNING_NANOS_PER_REQUEST,
+                                                            2 * it.charged()))
                             .mapToLong(it -> (it.median() - it.charged()) * it.count())
                             .sum();
-            if (total >= MUCH) {
+            if (total >= WARNING_TOTAL_NANOS) {
                 hosts.add(usage.host() + " computed for about " + Durations.print(rounded(total)));
             }
         }

@@ -19,17 +19,17 @@ import java.util.stream.IntStream;
 ///
 /// @param name the name of the scenario
 /// @param metric the latency metric that was compared
-/// @param explanations the timeout changes that would explain a difference, best first
+/// @param suggestions the timeout changes that would explain a difference, best first
 public record FitReport(
-        String name, String metric, GoodnessOfFit fit, List<TimeoutSuggestion> explanations) {
+        String name, String metric, GoodnessOfFit fit, List<TimeoutSuggestion> suggestions) {
 
-    private static final int MOST = 3;
-    private static final double LEAST = 0.001;
+    private static final int MAX_SUGGESTIONS = 3;
+    private static final double MIN_SHOWN_P_VALUE = 0.001;
 
     /// With fewer measurements than this, the report warns that the test has little power.
-    private static final int FEW = 10;
+    private static final int SMALL_SAMPLE_SIZE = 10;
 
-    private record Row(String figure, String measured, String predicted, String difference) {}
+    private record Row(String label, String measured, String predicted, String difference) {}
 
     private List<Row> rows() {
         return List.of(
@@ -48,38 +48,38 @@ public record FitReport(
                 figure,
                 Quantity.time(Math.round(GoodnessOfFit.percentile(percent, fit.measured()))),
                 Quantity.time(Math.round(GoodnessOfFit.percentile(percent, fit.predicted()))),
-                String.format(Locale.ROOT, "%+.1f %%", 100 * fit.difference(percent)));
+                String.format(Locale.ROOT, "%+.1f %%", 100 * fit.relativeError(percent)));
     }
 
-    private String answer() {
-        return (fit.isChance()
+    private String conclusion() {
+        return (fit.isInsignificant()
                         ? "the difference is not significant"
                         : "the difference is significant")
                 + " ("
-                + chance(fit)
+                + formatPValue(fit)
                 + ")";
     }
 
-    private static String chance(GoodnessOfFit fit) {
-        return fit.chance() < LEAST
+    private static String formatPValue(GoodnessOfFit fit) {
+        return fit.pValue() < MIN_SHOWN_P_VALUE
                 ? "p < 0.001"
                 : "p = "
-                        + BigDecimal.valueOf(fit.chance())
+                        + BigDecimal.valueOf(fit.pValue())
                                 .round(new MathContext(2))
                                 .stripTrailingZeros()
                                 .toPlainString();
     }
 
-    private static String set(TimeoutSuggestion explanation) {
+    private static String setOption(TimeoutSuggestion explanation) {
         return "--set %s=%s".formatted(explanation.path(), explanation.value());
     }
 
-    private List<TimeoutSuggestion> best() {
-        return explanations.stream().limit(MOST).toList();
+    private List<TimeoutSuggestion> bestSuggestions() {
+        return suggestions.stream().limit(MAX_SUGGESTIONS).toList();
     }
 
-    private String remedy() {
-        return explanations.isEmpty()
+    private String suggestionsHeading() {
+        return suggestions.isEmpty()
                 ? "No single protocol timeout explains the difference."
                 : "With one of these settings, the difference would not be significant:";
     }
@@ -101,31 +101,31 @@ public record FitReport(
                         + "s  %"
                         + Math.max(widths[1], "predicted".length())
                         + "s  %9s";
-        var text = new StringBuilder(name + ": " + answer() + "\n    " + metric + "\n");
+        var text = new StringBuilder(name + ": " + conclusion() + "\n    " + metric + "\n");
         text.append(line.formatted("", "measured", "predicted", "").stripTrailing()).append('\n');
         for (var row : rows) {
             text.append(
                             line.formatted(
-                                            row.figure(),
+                                            row.label(),
                                             row.measured(),
                                             row.predicted(),
                                             row.difference())
                                     .stripTrailing())
                     .append('\n');
         }
-        if (fit.isChance() && fit.measured().length < FEW) {
+        if (fit.isInsignificant() && fit.measured().length < SMALL_SAMPLE_SIZE) {
             text.append(
                     "    With this few measurements, only large differences can be detected.\n");
         }
-        if (!fit.isChance()) {
-            text.append("    ").append(remedy()).append('\n');
-            for (var explanation : best()) {
+        if (!fit.isInsignificant()) {
+            text.append("    ").append(suggestionsHeading()).append('\n');
+            for (var explanation : bestSuggestions()) {
                 text.append(
                         "      %s  (currently %s; %s)\n"
                                 .formatted(
-                                        set(explanation),
-                                        explanation.today(),
-                                        chance(explanation.fit())));
+                                        setOption(explanation),
+                                        explanation.currentValue(),
+                                        formatPValue(explanation.fit())));
             }
         }
         return text.toString();
@@ -135,13 +135,13 @@ public record FitReport(
         return new JsonObject()
                 .with("scenario", name)
                 .with("metric", metric)
-                .with("isChance", fit.isChance())
-                .with("chance", fit.chance())
-                .with("distance", fit.distance())
+                .with("isChance", fit.isInsignificant())
+                .with("chance", fit.pValue())
+                .with("distance", fit.ksStatistic())
                 .with("measured", json(fit.measured()))
                 .with("predicted", json(fit.predicted()))
-                .with("explanations", explanations.stream().map(FitReport::json))
-                .text();
+                .with("explanations", suggestions.stream().map(FitReport::json))
+                .toIndentedJson();
     }
 
     private static JsonObject json(double[] times) {
@@ -155,46 +155,51 @@ public record FitReport(
     private static JsonObject json(TimeoutSuggestion explanation) {
         return new JsonObject()
                 .with("setting", explanation.path())
-                .with("today", explanation.today())
+                .with("today", explanation.currentValue())
                 .with("value", explanation.value())
-                .with("chance", explanation.fit().chance());
+                .with("chance", explanation.fit().pValue());
     }
 
     /// Renders the HTML report.
     ///
     /// @param scenario the command-line arguments that select the scenario
-    public String page(String scenario) {
+    public String htmlReport(String scenario) {
         return CampaignHtml.page("Measured and predicted: " + name, html -> write(scenario, html));
     }
 
     private void write(String scenario, Html html) {
-        boolean fits = fit.isChance();
+        boolean fits = fit.isInsignificant();
         new Banner(
                         fits ? "held" : "violated",
                         fits ? '✓' : '✗',
                         "measured and predicted",
                         fits ? "Good fit:" : "Poor fit:",
                         name,
-                        Character.toUpperCase(answer().charAt(0)) + answer().substring(1) + ".")
+                        Character.toUpperCase(conclusion().charAt(0))
+                                + conclusion().substring(1)
+                                + ".")
                 .write(new LinkedHashMap<>(), html);
-        CampaignHtml.section(metric, html);
+        CampaignHtml.writeSectionHeading(metric, html);
         html.raw("<div class=\"card\">");
         html.raw(new CdfChart(metric, fit.measured(), fit.predicted()).svg());
         html.raw("</div>\n<div class=\"card\">");
-        var table = html.matrix(rows()).corner();
+        var table = html.matrix(rows()).cornerCell();
         table.columns(List.of("measured", "predicted", "difference"));
-        table.rows(row -> {
-            html.rowHeading(row.figure());
+        table.writeRows(row -> {
+            html.rowHeading(row.label());
             List.of(row.measured(), row.predicted(), row.difference())
                     .forEach(it -> html.cell("gap", it));
         });
         html.raw("</div>\n");
         if (!fits) {
-            CampaignHtml.section("Settings that would explain the difference", html);
-            html.element("p", remedy());
-            best().forEach(explanation ->
-                    CampaignHtml.command(
-                            "run", "./faultline run " + scenario + " " + set(explanation), html));
+            CampaignHtml.writeSectionHeading("Settings that would explain the difference", html);
+            html.element("p", suggestionsHeading());
+            bestSuggestions()
+                    .forEach(explanation ->
+                            CampaignHtml.writeCommand(
+                                    "run",
+                                    "./faultline run " + scenario + " " + setOption(explanation),
+                                    html));
         }
     }
 }

@@ -12,10 +12,10 @@ import java.util.Arrays;
 public record GoodnessOfFit(double[] measured, double[] predicted) {
 
     /// The significance level.
-    public static final double LEVEL = 0.01;
+    public static final double SIGNIFICANCE_LEVEL = 0.01;
 
     /// The minimum size of each sample.
-    public static final int FEWEST = 2;
+    public static final int MIN_SAMPLE_SIZE = 2;
 
     public GoodnessOfFit {
         measured = sorted(measured);
@@ -29,18 +29,18 @@ public record GoodnessOfFit(double[] measured, double[] predicted) {
     }
 
     /// Returns the test statistic: the largest distance between the two empirical CDFs.
-    public double distance() {
+    public double ksStatistic() {
         return new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(measured, predicted);
     }
 
     /// Returns the p-value.
-    public double chance() {
+    public double pValue() {
         return new KolmogorovSmirnovTest().kolmogorovSmirnovTest(measured, predicted);
     }
 
     /// Whether the difference is not significant.
-    public boolean isChance() {
-        return chance() >= LEVEL;
+    public boolean isInsignificant() {
+        return pValue() >= SIGNIFICANCE_LEVEL;
     }
 
     /// Returns the nearest-rank percentile.
@@ -50,7 +50,7 @@ public record GoodnessOfFit(double[] measured, double[] predicted) {
     }
 
     /// Returns the relative error of the prediction at a percentile; positive if it is too long.
-    public double difference(double percent) {
+    public double relativeError(double percent) {
         return percentile(percent, predicted) / percentile(percent, measured) - 1;
     }
 }

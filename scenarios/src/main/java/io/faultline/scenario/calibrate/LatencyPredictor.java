@@ -20,7 +20,7 @@ public record LatencyPredictor(LocalEngine engine, String metric) {
     /// Returns the latencies of seeds 1 to `seeds`, in nanoseconds and in ascending order.
     ///
     /// @throws IllegalArgumentException if the runs have no such latency metric
-    public double[] times(Scenario scenario, int seeds) {
+    public double[] latencyNanos(Scenario scenario, int seeds) {
         var text = ScenarioWriter.write(scenario);
         var found = new ConcurrentHashMap<Long, Samples>(); // has no order
         engine.run(

@@ -28,18 +28,18 @@ import java.util.regex.Pattern;
 /// extrapolates linearly to the measured median. It then reruns with that value to confirm the fit.
 ///
 /// @param path the setting, as in `--set`
-/// @param today the current value
+/// @param currentValue the current value
 /// @param value the suggested value
 /// @param fit the fit with the suggested value
-public record TimeoutSuggestion(String path, String today, String value, GoodnessOfFit fit) {
+public record TimeoutSuggestion(String path, String currentValue, String value, GoodnessOfFit fit) {
 
     private static final Pattern DURATION = Pattern.compile("[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d)");
     private static final String PROTOCOL = "protocol";
-    private static final double LONGER = 1.25;
-    private static final double LEAST = 0.02;
-    private static final double SHORTEST = 0.1;
-    private static final double LONGEST = 10;
-    private static final MathContext DIGITS = new MathContext(2);
+    private static final double PROBE_FACTOR = 1.25;
+    private static final double MIN_SENSITIVITY = 0.02;
+    private static final double MIN_SCALE_FACTOR = 0.1;
+    private static final double MAX_SCALE_FACTOR = 10;
+    private static final MathContext PRECISION = new MathContext(2);
 
     /// Finds the timeout changes that make the difference insignificant, best fit first.
     ///
@@ -59,34 +59,35 @@ public record TimeoutSuggestion(String path, String today, String value, Goodnes
         }
         double goal = GoodnessOfFit.percentile(50, today.measured());
         var found = new ArrayList<TimeoutSuggestion>();
-        settings(written)
+        timeoutSettings(written)
                 .forEach((path, value) -> {
-                    var longer = times(path, scaled(value, LONGER), read, few);
+                    var longer =
+                            predictLatencies(path, scaleDurations(value, PROBE_FACTOR), read, few);
                     double grows =
                             longer.map(times -> GoodnessOfFit.percentile(50, times) - median)
                                             .orElse(0.0)
                                     / median;
-                    if (Math.abs(grows) < LEAST) {
+                    if (Math.abs(grows) < MIN_SENSITIVITY) {
                         return;
                     }
-                    double factor = 1 + (goal / median - 1) / grows * (LONGER - 1);
-                    if (factor < SHORTEST || factor > LONGEST) {
+                    double factor = 1 + (goal / median - 1) / grows * (PROBE_FACTOR - 1);
+                    if (factor < MIN_SCALE_FACTOR || factor > MAX_SCALE_FACTOR) {
                         return;
                     }
-                    var better = scaled(value, factor);
-                    times(path, better, read, all)
-                            .filter(times -> times.length >= GoodnessOfFit.FEWEST)
+                    var better = scaleDurations(value, factor);
+                    predictLatencies(path, better, read, all)
+                            .filter(times -> times.length >= GoodnessOfFit.MIN_SAMPLE_SIZE)
                             .map(times -> new GoodnessOfFit(today.measured(), times))
-                            .filter(GoodnessOfFit::isChance)
+                            .filter(GoodnessOfFit::isInsignificant)
                             .ifPresent(fit ->
                                     found.add(new TimeoutSuggestion(path, value, better, fit)));
                 });
-        found.sort(Comparator.comparingDouble(it -> -it.fit().chance()));
+        found.sort(Comparator.comparingDouble(it -> -it.fit().pValue()));
         return found;
     }
 
     /// Returns empty if the value makes the scenario invalid or yields no samples.
-    private static Optional<double[]> times(
+    private static Optional<double[]> predictLatencies(
             String path,
             String value,
             Function<Map<String, String>, Scenario> read,
@@ -100,7 +101,7 @@ public record TimeoutSuggestion(String path, String today, String value, Goodnes
     }
 
     /// Lists the protocol's timeouts, starting with those of the real system's preset.
-    private static SequencedMap<String, String> settings(ParsedScenario written) {
+    private static SequencedMap<String, String> timeoutSettings(ParsedScenario written) {
         var settings = new LinkedHashMap<String, String>();
         written.places()
                 .preset()
@@ -108,32 +109,34 @@ public record TimeoutSuggestion(String path, String today, String value, Goodnes
                         Presets.parameters(preset)
                                 .forEach((name, parameter) ->
                                         settings.put(
-                                                "protocol.preset." + parameter.word(name),
+                                                "protocol.preset." + parameter.nameForSetPath(name),
                                                 written.settings().containsKey(name)
                                                         ? written.settings().get(name).text()
                                                         : parameter.is())));
-        add(PROTOCOL, Unbinder.tree(written.scenario()).get(PROTOCOL).orElseThrow(), settings);
+        collectTimeouts(
+                PROTOCOL, Unbinder.tree(written.scenario()).get(PROTOCOL).orElseThrow(), settings);
         settings.values().removeIf(value -> !DURATION.matcher(value).find());
         return settings;
     }
 
-    private static void add(String path, Yaml node, Map<String, String> settings) {
+    private static void collectTimeouts(String path, Yaml node, Map<String, String> settings) {
         if (node instanceof Yaml.Mapping(_, var entries)) {
-            entries.forEach(entry -> add(path + "." + entry.name(), entry.value(), settings));
+            entries.forEach(
+                    entry -> collectTimeouts(path + "." + entry.name(), entry.value(), settings));
         } else if (node instanceof Yaml.Scalar scalar) {
             settings.put(path, scalar.text());
         }
     }
 
     /// Scales every duration in a value, rounding to two significant digits.
-    private static String scaled(String value, double factor) {
+    private static String scaleDurations(String value, double factor) {
         return DURATION.matcher(value)
                 .replaceAll(time ->
                         Durations.print(
                                 Duration.ofNanos(
                                         BigDecimal.valueOf(Durations.parse(time.group()).toNanos())
                                                 .multiply(BigDecimal.valueOf(factor))
-                                                .round(DIGITS)
+                                                .round(PRECISION)
                                                 .longValue())));
     }
 }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public record BaselineFailure(Scenario scenario, String finding, boolean isViolation) {
 
     /// The file in the directory of a search that reproduces it.
-    public static final String FILE = "without-faults.yaml";
+    public static final String SCENARIO_FILE = "without-faults.yaml";
 
     /// Whether a scenario has programs, and faults to leave out.
     public static boolean appliesTo(Scenario scenario) {
@@ -49,15 +49,15 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     ///
     /// @param timeout the limit on the real time of a run
     /// @return empty if nothing is wrong
-    public static Optional<BaselineFailure> failure(
+    public static Optional<BaselineFailure> detect(
             Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
         var calm = withoutFaults(scenario);
         return run(calm, engine, timeout)
                 .flatMap(run ->
-                        violation(scenario, run)
+                        findSafetyViolation(scenario, run)
                                 .map(it -> new BaselineFailure(calm, sentence(it), true))
                                 .or(() ->
-                                        obstacle(scenario, run, engine, timeout)
+                                        findBlockingProblem(scenario, run, engine, timeout)
                                                 .map(it ->
                                                         new BaselineFailure(
                                                                 calm, sentence(it), false))));
@@ -78,7 +78,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     /// Adds a note to a single run if one of its safety violations also occurs without faults.
     ///
     /// @param runner runs the scenario without its faults, if that is necessary
-    public static Run compared(Scenario scenario, Run run, Function<Scenario, Run> runner) {
+    public static Run withBaselineNote(Scenario scenario, Run run, Function<Scenario, Run> runner) {
         var violated = observedViolations(run).toList();
         if (!appliesTo(scenario) || violated.isEmpty() || run.failure().isPresent()) {
             return run;
@@ -91,7 +91,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                         .findFirst()
                         .map(it -> it.name() + " was violated before the first fault")
                         .or(() ->
-                                recurrence(
+                                recurrenceNote(
                                         scenario, violated, runner.apply(withoutFaults(scenario))));
         var verdict = run.result().verdict();
         return text.map(it ->
@@ -110,9 +110,9 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     }
 
     /// A list that looks truncated makes a check inconclusive, with a witness.
-    private static Optional<String> recurrence(
+    private static Optional<String> recurrenceNote(
             Scenario scenario, List<Judgement> violated, Run calm) {
-        var aboutFaults = aboutFaults(scenario, calm);
+        var aboutFaults = faultDependentChecks(scenario, calm);
         return calm.result().verdict().judgements().stream()
                 .filter(it ->
                         it.answer() != Answer.HELD
@@ -127,12 +127,12 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
 
     /// Finds an observed safety violation. Missing events are ignored because they may need a
     /// fault, as are all expected observations if the scenario lists explicit faults.
-    private static Optional<Judgement> violation(Scenario scenario, Run run) {
-        var aboutFaults = aboutFaults(scenario, run);
+    private static Optional<Judgement> findSafetyViolation(Scenario scenario, Run run) {
+        var aboutFaults = faultDependentChecks(scenario, run);
         return observedViolations(run).filter(it -> !aboutFaults.contains(it.check())).findFirst();
     }
 
-    private static List<CheckId> aboutFaults(Scenario scenario, Run run) {
+    private static List<CheckId> faultDependentChecks(Scenario scenario, Run run) {
         return scenario.faults().isEmpty()
                 ? List.of()
                 : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
@@ -147,11 +147,11 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
 
     /// Finds a problem that prevents testing. It must recur with another seed and with the faults;
     /// otherwise it may be a rare race, or the programs may depend on a fault.
-    private static Optional<Judgement> obstacle(
+    private static Optional<Judgement> findBlockingProblem(
             Scenario scenario, Run calm, LocalEngine engine, Optional<Duration> timeout) {
         var exit = calm.falseStart();
         return exit.map(StartupFailure::judgement)
-                .or(() -> incomplete(calm).findFirst())
+                .or(() -> incompleteRunJudgements(calm).findFirst())
                 .filter(obstacle ->
                         run(scenario.withSeed(scenario.seed() + 1), engine, timeout)
                                 .filter(run -> observedViolations(run).findAny().isEmpty())
@@ -159,7 +159,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                                         exit.isPresent()
                                                 ? run.falseStart().isPresent()
                                                         || exitsWithError(exit.get().program(), run)
-                                                : incomplete(run)
+                                                : incompleteRunJudgements(run)
                                                         .map(Judgement::check)
                                                         .anyMatch(obstacle.check()::equals))
                                 .isPresent());
@@ -174,7 +174,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
         return false;
     }
 
-    private static Stream<Judgement> incomplete(Run run) {
+    private static Stream<Judgement> incompleteRunJudgements(Run run) {
         return judgements(run, Answer.INCONCLUSIVE)
                 .filter(it -> it.concern() == Concern.COMPLETION);
     }
@@ -194,7 +194,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
         var options = new Run.Options("", "");
         var limit = timeout.map(RunTimeout::new);
         try (var _ = limit.orElse(null)) {
-            SimulationRunner.of(scenario).expectSeries();
+            SimulationRunner.of(scenario).expectManyRuns();
             return engine.run(scenario, limit.map(options::watchedBy).orElse(options))
                     .filter(run -> run.failure().isEmpty() && !Signature.of(run).isProvisional())
                     .filter(run -> run.result().outcome().ending() != Outcome.Ending.INTERRUPTED);

@@ -19,16 +19,16 @@ import java.util.function.Supplier;
 public final class Campaign {
 
     /// The maximum number of out-of-order records kept in memory; the rest are reread from the log.
-    private static final int KEPT = 1000;
+    private static final int MAX_BUFFERED_RECORDS = 1000;
 
     private final Planner planner;
     private final RunLog log;
     private final Engine engine;
     private final Optional<Duration> budget;
-    private final long start = System.nanoTime();
-    private final Map<RunLog.Key, RunRecord> waiting = new HashMap<>();
+    private final long startNanos = System.nanoTime();
+    private final Map<RunLog.Key, RunRecord> bufferedRecords = new HashMap<>();
     private Round round;
-    private long made;
+    private long executedRuns;
     private Optional<Ending> ending = Optional.empty();
 
     /// Why a campaign ended.
@@ -46,15 +46,15 @@ public final class Campaign {
         /// It was interrupted.
         INTERRUPTED("interrupted");
 
-        private final String sentence;
+        private final String description;
 
-        Ending(String sentence) {
-            this.sentence = sentence;
+        Ending(String description) {
+            this.description = description;
         }
 
         /// Describes the reason for reports.
-        public String sentence() {
-            return sentence;
+        public String description() {
+            return description;
         }
     }
 
@@ -67,17 +67,17 @@ public final class Campaign {
         this.log = log;
         this.engine = engine;
         this.budget = budget;
-        begin();
-        learn();
+        beginRound();
+        deliverResults();
     }
 
     /// Executes all planned runs that are not in the log yet.
     ///
     /// @return why the campaign ended
     public Ending run() {
-        for (var now = open(); now.isPresent(); now = open()) {
-            engine.run(now.get(), this::take);
-            giveUp(now.get());
+        for (var now = activeRound(); now.isPresent(); now = activeRound()) {
+            engine.run(now.get(), this::onRecord);
+            abandonRound(now.get());
         }
         return ending().orElseThrow();
     }
@@ -94,58 +94,58 @@ public final class Campaign {
     }
 
     /// Counts the runs executed so far, excluding those that were already in the log.
-    public synchronized long made() {
-        return made;
+    public synchronized long executedRuns() {
+        return executedRuns;
     }
 
     /// Calls a reader of the planner's state while no results are delivered to the planner.
-    public synchronized <T> T paused(Supplier<T> look) {
+    public synchronized <T> T whilePaused(Supplier<T> look) {
         return look.get();
     }
 
-    private synchronized Optional<Round> open() {
+    private synchronized Optional<Round> activeRound() {
         return Optional.of(round).filter(_ -> !isOver());
     }
 
     /// An engine that returns without finishing the round was interrupted externally.
-    private synchronized void giveUp(Round left) {
+    private synchronized void abandonRound(Round left) {
         if (left == round) {
             end(Ending.INTERRUPTED);
         }
     }
 
-    private void take(RunRecord record) {
+    private void onRecord(RunRecord record) {
         log.append(record);
         synchronized (this) {
-            made++;
-            if (waiting.size() < KEPT) {
-                waiting.put(RunLog.Key.of(record), record);
+            executedRuns++;
+            if (bufferedRecords.size() < MAX_BUFFERED_RECORDS) {
+                bufferedRecords.put(RunLog.Key.of(record), record);
             }
-            learn();
+            deliverResults();
         }
     }
 
     /// Delivers results to the planner in plan order, up to the first missing run.
-    private void learn() {
+    private void deliverResults() {
         while (ending.isEmpty() || ending.get() == Ending.BUDGET) {
-            var due = round.due();
+            var due = round.nextUndelivered();
             if (due.isEmpty()) {
-                begin();
+                beginRound();
                 continue;
             }
             var key = new RunLog.Key(due.get().cell(), due.get().seed());
-            var record = waiting.remove(key);
+            var record = bufferedRecords.remove(key);
             if (record == null && !log.has(key.cell(), key.seed())) {
                 return;
             }
-            planner.learn(() -> record == null ? read(key) : record).ifPresent(this::end);
-            round.learnt();
+            planner.onResult(() -> record == null ? read(key) : record).ifPresent(this::end);
+            round.markDelivered();
         }
     }
 
-    private void begin() {
-        round = new Round(planner.next());
-        if (round.due().isEmpty()) {
+    private void beginRound() {
+        round = new Round(planner.nextRound());
+        if (round.nextUndelivered().isEmpty()) {
             end(Ending.ALL);
         }
     }
@@ -155,7 +155,7 @@ public final class Campaign {
     }
 
     private boolean isOver() {
-        budget.filter(time -> System.nanoTime() - start >= time.toNanos())
+        budget.filter(time -> System.nanoTime() - startNanos >= time.toNanos())
                 .ifPresent(_ -> end(Ending.BUDGET));
         return ending.isPresent();
     }
@@ -169,25 +169,25 @@ public final class Campaign {
     /// Two cursors over a round's tasks: the next to execute, and the next whose result is due.
     private final class Round implements Iterator<Task> {
         private final Iterator<Task> toRun;
-        private final Iterator<Task> toLearn;
+        private final Iterator<Task> toDeliver;
         private Task next;
-        private Task due;
+        private Task nextUndelivered;
 
         Round(Iterable<Task> tasks) {
             toRun = tasks.iterator();
-            toLearn = tasks.iterator();
+            toDeliver = tasks.iterator();
         }
 
         /// Returns the first task whose result the planner has not received, if any.
-        Optional<Task> due() {
-            if (due == null && toLearn.hasNext()) {
-                due = toLearn.next();
+        Optional<Task> nextUndelivered() {
+            if (nextUndelivered == null && toDeliver.hasNext()) {
+                nextUndelivered = toDeliver.next();
             }
-            return Optional.ofNullable(due);
+            return Optional.ofNullable(nextUndelivered);
         }
 
-        void learnt() {
-            due = null;
+        void markDelivered() {
+            nextUndelivered = null;
         }
 
         @Override

@@ -21,7 +21,7 @@ public final class DirectoryLock implements AutoCloseable {
 
     /// The directories that this process has locked. File locks do not distinguish threads, and the
     /// OS releases them as soon as any thread closes the file.
-    private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
     private final FileChannel channel;
@@ -43,10 +43,10 @@ public final class DirectoryLock implements AutoCloseable {
     /// Locks a directory, creating it if necessary.
     ///
     /// @throws InUse if another command holds the lock
-    public static DirectoryLock of(Path folder) throws IOException {
+    public static DirectoryLock acquire(Path folder) throws IOException {
         WholeFile.createFolders(folder);
         var real = folder.toRealPath();
-        if (!OURS.add(real)) {
+        if (!LOCKED_DIRECTORIES.add(real)) {
             throw new InUse(folder);
         }
         FileChannel channel = null;
@@ -56,7 +56,7 @@ public final class DirectoryLock implements AutoCloseable {
                             real.resolve(NAME),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
-            if (isTaken(channel)) {
+            if (failsToLock(channel)) {
                 throw new InUse(folder);
             }
             return new DirectoryLock(real, channel);
@@ -64,13 +64,13 @@ public final class DirectoryLock implements AutoCloseable {
             if (channel != null) {
                 channel.close();
             }
-            OURS.remove(real);
+            LOCKED_DIRECTORIES.remove(real);
             throw e;
         }
     }
 
     /// Treats the lock as free on file systems without locks, such as some network file systems.
-    private static boolean isTaken(FileChannel channel) {
+    private static boolean failsToLock(FileChannel channel) {
         try {
             return channel.tryLock() == null;
         } catch (IOException _) {
@@ -81,7 +81,7 @@ public final class DirectoryLock implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (channel) {
-            OURS.remove(folder);
+            LOCKED_DIRECTORIES.remove(folder);
         }
     }
 }

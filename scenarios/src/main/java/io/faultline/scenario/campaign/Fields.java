@@ -82,7 +82,7 @@ public record Fields(SequencedMap<String, Object> values) {
 
     /// A record whose components have these values. What is missing has to be optional.
     public <R extends Record> R as(Class<R> type) {
-        return RecordCopier.of(
+        return RecordCopier.construct(
                 type, Arrays.stream(type.getRecordComponents()).map(this::of).toArray());
     }
 

@@ -10,20 +10,22 @@ import java.util.Map;
 /// additional failures were rerun because of the order in which runs finished.
 final class FreshRerun {
 
-    private final Map<Signature, Long> reproduced = new HashMap<>(); // looked up, never iterated
+    private final Map<Signature, Long> lowestReproducedSeeds =
+            new HashMap<>(); // looked up, never iterated
 
     synchronized boolean isNeeded(RunRecord record) {
         return record.isFailure()
                 && !record.isProvisional()
                 && record.exitCode() != RunRecord.NOT_REPEATABLE
-                && record.seed() <= reproduced.getOrDefault(record.signature(), Long.MAX_VALUE);
+                && record.seed()
+                        <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
     }
 
     /// Returns the failure's record, marked as not reproducible if the rerun diverged.
     synchronized RunRecord compare(RunRecord failure, RunRecord rerun) {
         var compared = failure.comparedWith(rerun, "the rerun in a fresh JVM");
         if (compared.exitCode() != RunRecord.NOT_REPEATABLE) {
-            reproduced.merge(failure.signature(), failure.seed(), Math::min);
+            lowestReproducedSeeds.merge(failure.signature(), failure.seed(), Math::min);
         }
         return compared;
     }

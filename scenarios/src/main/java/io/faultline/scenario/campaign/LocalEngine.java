@@ -35,7 +35,7 @@ public final class LocalEngine implements Engine {
 
     /// Passes each finished run to a viewer, before its trace is discarded.
     public void showTo(BiConsumer<RunRecord, Run> viewer) {
-        worker.showTo(viewer);
+        worker.setRunListener(viewer);
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class LocalEngine implements Engine {
             Iterator<Task> tasks,
             Function<Task, Function<Run, T>> reductions,
             BiConsumer<Task, T> kept) {
-        make(tasks, task -> worker.make(task, reductions.apply(task)), kept);
+        make(tasks, task -> worker.execute(task, reductions.apply(task)), kept);
     }
 
     private <T> void make(
@@ -77,7 +77,7 @@ public final class LocalEngine implements Engine {
     ///
     /// @return nothing if the engine was interrupted
     public Optional<Run> run(Scenario scenario, Run.Options options) {
-        return worker.make(scenario, options, Function.identity());
+        return worker.execute(scenario, options, Function.identity());
     }
 
     @Override

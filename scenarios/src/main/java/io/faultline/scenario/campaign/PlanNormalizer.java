@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// parsed and written again by the current version before the comparison.
 public final class PlanNormalizer {
 
-    private static final Pattern ABOUT = Pattern.compile("(?m)^about: .*\\n");
+    private static final Pattern ABOUT_LINE = Pattern.compile("(?m)^about: .*\\n");
 
     /// The path in `programs.stepTime=1ms`, as in a cell's values and its replay command.
     private static final Pattern ASSIGNED_PATH = Pattern.compile("(?<![\\w.])[\\w.]++(?==)");
@@ -33,29 +33,30 @@ public final class PlanNormalizer {
     private PlanNormalizer() {}
 
     /// Normalizes the plan of a sweep or an estimate, which has one cell per line.
-    public static String ofSweep(String text) {
-        return text.lines().map(PlanNormalizer::ofCell).collect(Collectors.joining("\n"));
+    public static String normalizeSweep(String text) {
+        return text.lines().map(PlanNormalizer::normalizeCell).collect(Collectors.joining("\n"));
     }
 
-    private static String ofCell(String line) {
+    private static String normalizeCell(String line) {
         var cell = new LinkedHashMap<>(Fields.read(line).values());
-        cell.computeIfPresent("scenario", (_, scenario) -> ofRuns(scenario.toString()));
+        cell.computeIfPresent("scenario", (_, scenario) -> normalizeForRuns(scenario.toString()));
         cell.remove("skipped"); // an error message, whose wording differs between releases
         return ASSIGNED_PATH
                 .matcher(cell.toString().replace("\n", "\\n"))
-                .replaceAll(path -> ScenarioParser.FORMER_KEYS.current(path.group()));
+                .replaceAll(path -> ScenarioParser.FORMER_KEYS.currentPath(path.group()));
     }
 
     /// Normalizes a scenario and drops what cannot affect its runs: the `about` text, and whether
     /// all guarantees are checked (as in faultline/v1) or only the named ones.
-    public static String ofRuns(String scenario) {
-        return ABOUT.matcher(inFull(scenario).replace("promises: all", "promises: named"))
+    public static String normalizeForRuns(String scenario) {
+        return ABOUT_LINE
+                .matcher(withAllSettings(scenario).replace("promises: all", "promises: named"))
                 .replaceFirst("");
     }
 
     /// Rewrites a scenario with every current setting, keeping the leading comments, which record
     /// its parameter values. An unparsable text is returned unchanged, so it equals no valid one.
-    public static String inFull(String scenario) {
+    public static String withAllSettings(String scenario) {
         var comments =
                 scenario.lines()
                         .takeWhile(line -> line.startsWith("#"))
@@ -72,7 +73,7 @@ public final class PlanNormalizer {
     }
 
     /// Whether two scenarios are equal apart from their leading comments.
-    public static boolean isSame(String scenario, String other) {
+    public static boolean equalIgnoringComments(String scenario, String other) {
         return withoutComments(scenario).equals(withoutComments(other));
     }
 
@@ -84,27 +85,28 @@ public final class PlanNormalizer {
 
     /// Flattens a scenario into settings by path: `protocol.detector.suspect`, `faults[0].at`.
     /// Renamed settings get their current keys. Empty if the text cannot be parsed.
-    public static SequencedMap<String, String> settings(String scenario) {
+    public static SequencedMap<String, String> flattenSettings(String scenario) {
         var settings = new LinkedHashMap<String, String>();
-        YamlReader.read("", scenario, new Problems()).ifPresent(tree -> add(settings, "", tree));
+        YamlReader.read("", scenario, new Problems())
+                .ifPresent(tree -> collectSettings(settings, "", tree));
         return settings;
     }
 
-    private static void add(Map<String, String> settings, String path, Yaml value) {
+    private static void collectSettings(Map<String, String> settings, String path, Yaml value) {
         switch (value) {
             case Scalar scalar ->
-                    settings.put(ScenarioParser.FORMER_KEYS.current(path), scalar.text());
+                    settings.put(ScenarioParser.FORMER_KEYS.currentPath(path), scalar.text());
             case Mapping(_, var entries) when entries.isEmpty() -> settings.put(path, "{}");
             case Sequence(_, var items) when items.isEmpty() -> settings.put(path, "[]");
             case Mapping(_, var entries) ->
                     entries.forEach(entry ->
-                            add(
+                            collectSettings(
                                     settings,
                                     path.isEmpty() ? entry.name() : path + "." + entry.name(),
                                     entry.value()));
             case Sequence(_, var items) -> {
                 for (int i = 0; i < items.size(); i++) {
-                    add(settings, path + "[" + i + "]", items.get(i));
+                    collectSettings(settings, path + "[" + i + "]", items.get(i));
                 }
             }
         }

@@ -18,11 +18,11 @@ public interface Planner {
     ///
     /// @return the tasks, whose (cell, seed) pairs must be unique across all rounds; the iterable
     ///   may be infinite, and must yield the same tasks on every iteration
-    Iterable<Task> next();
+    Iterable<Task> nextRound();
 
     /// Receives the result of the round's next run.
     ///
     /// @param run loads the record, which can be slow; need not be called
     /// @return the reason to stop, or empty to continue
-    Optional<Campaign.Ending> learn(Supplier<RunRecord> run);
+    Optional<Campaign.Ending> onResult(Supplier<RunRecord> run);
 }

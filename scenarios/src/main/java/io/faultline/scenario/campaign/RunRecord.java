@@ -110,8 +110,8 @@ public record RunRecord(
         var result = run.result();
         var findings = new LinkedHashMap<String, String>();
         run.failure()
-                .ifPresent(
-                        broken -> findings.put("broken down", Printable.of(broken.getMessage())));
+                .ifPresent(broken ->
+                        findings.put("broken down", Printable.sanitize(broken.getMessage())));
         Stream.concat(
                         Signature.first(result.verdict()).stream(),
                         result.verdict().byUrgency().stream())
@@ -321,7 +321,7 @@ public record RunRecord(
     public String toJson() {
         var written = new LinkedHashMap<String, Object>();
         measurements.forEach((name, measurement) -> written.put(name, written(measurement)));
-        return RecordJson.line(
+        return RecordJson.toCompactJson(
                 new Line(
                         SCHEMA_VERSION,
                         cell,

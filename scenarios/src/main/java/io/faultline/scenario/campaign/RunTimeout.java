@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 /// load on the machine makes no difference.
 final class RunTimeout implements Run.Watcher, AutoCloseable {
 
-    private static final Duration PERIOD = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     /// The most processor time that a blocked worker uses in a period, for its progress reports.
-    private static final Duration BLOCKED = Duration.ofMillis(20);
+    private static final Duration MAX_BLOCKED_CPU_TIME = Duration.ofMillis(20);
 
     private final Duration limit;
     private CompletableFuture<Boolean> expired = new CompletableFuture<>();
@@ -49,7 +49,7 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
             }
             return;
         }
-        var period = Collections.min(List.of(left, PERIOD));
+        var period = Collections.min(List.of(left, CHECK_INTERVAL));
         CompletableFuture.delayedExecutor(period.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
                 .execute(() -> {
                     if (!expired.isDone()) {
@@ -58,7 +58,8 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
                                 simulation,
                                 expired,
                                 left.minus(
-                                        charged(period, now.flatMap(it -> before.map(it::minus)))),
+                                        chargedTime(
+                                                period, now.flatMap(it -> before.map(it::minus)))),
                                 now);
                     }
                 });
@@ -66,8 +67,8 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
 
     /// The part of a period that counts. A run that uses almost no processor time is blocked, not
     /// slowed down, and so the whole period counts.
-    static Duration charged(Duration period, Optional<Duration> used) {
-        return used.filter(it -> it.compareTo(BLOCKED) > 0 && it.compareTo(period) < 0)
+    static Duration chargedTime(Duration period, Optional<Duration> used) {
+        return used.filter(it -> it.compareTo(MAX_BLOCKED_CPU_TIME) > 0 && it.compareTo(period) < 0)
                 .orElse(period);
     }
 

@@ -37,8 +37,9 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     }
 
     /// Marks the run's unreached assertions as held, because the search checks them as a whole.
-    Run defer(Run run) {
-        var judgements = run.result().verdict().judgements().stream().map(this::defer).toList();
+    Run deferUnreached(Run run) {
+        var judgements =
+                run.result().verdict().judgements().stream().map(this::deferUnreached).toList();
         return new Run(
                 RecordCopier.in(
                         run.result(),
@@ -47,7 +48,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
                 run.remains());
     }
 
-    private Judgement defer(Judgement judgement) {
+    private Judgement deferUnreached(Judgement judgement) {
         return judgement.isVacuous() && runs.containsKey(judgement.name())
                 ? new Judgement(
                         judgement.check(),
@@ -72,7 +73,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     }
 
     /// Summarizes the assertions in one sentence; empty if there are none.
-    public Optional<String> sentence() {
+    public Optional<String> summary() {
         var missing = unsatisfied();
         return Optional.of(
                         "%s of %s satisfied by at least one run%s"

@@ -106,7 +106,7 @@ public record Task(
 
     /// The task as a line of JSON.
     public String toJson() {
-        return RecordJson.line(this);
+        return RecordJson.toCompactJson(this);
     }
 
     /// Reads what [#toJson] has written.

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /// @param versions empty if the plan has no stamp
 public record VersionStamp(List<String> versions) {
 
-    private static final String COMMENT = "# by faultline ";
-    private static final String BEGIN = "{\"schemaVersion\":1,";
+    private static final String COMMENT_PREFIX = "# by faultline ";
+    private static final String JSON_PREFIX = "{\"schemaVersion\":1,";
     private static final Pattern VERSION =
             Pattern.compile(
                     "(?m)^# by faultline (.*)\n"
@@ -29,9 +29,9 @@ public record VersionStamp(List<String> versions) {
     private static final List<String> BEFORE_CONNECTION_FAULTS = RELEASES.subList(0, 2);
 
     /// The releases up to 5b83a76. Later ones do not belong here.
-    private static final List<String> BEFORE_ONE_SWARM = RELEASES.subList(0, 3);
+    private static final List<String> BEFORE_UNIFIED_SWARM = RELEASES.subList(0, 3);
 
-    private static final String AND = ", ";
+    private static final String SEPARATOR = ", ";
 
     public VersionStamp {
         versions = List.copyOf(versions);
@@ -43,69 +43,72 @@ public record VersionStamp(List<String> versions) {
                 .results()
                 .findFirst()
                 .map(found -> found.group(1) != null ? found.group(1) : found.group(2))
-                .map(VersionStamp::read)
+                .map(VersionStamp::parse)
                 .orElse(new VersionStamp(List.of()));
     }
 
     /// Reads what [#toString] has written.
-    public static VersionStamp read(String versions) {
-        return new VersionStamp(List.of(versions.split(AND)));
+    public static VersionStamp parse(String versions) {
+        return new VersionStamp(List.of(versions.split(SEPARATOR)));
     }
 
     /// Removes the stamp from a plan.
-    public static String without(String plan) {
+    public static String removeFrom(String plan) {
         return VERSION.matcher(plan).replaceAll("");
     }
 
     /// Stamps a plan with these versions, replacing any earlier stamp.
-    public String into(String plan) {
-        var bare = without(plan);
-        return bare.startsWith(BEGIN)
+    public String applyTo(String plan) {
+        var bare = removeFrom(plan);
+        return bare.startsWith(JSON_PREFIX)
                 ? bare.replaceAll(
-                        "(?m)^" + Pattern.quote(BEGIN), BEGIN + "\"version\":\"" + this + "\",")
-                : COMMENT + this + "\n" + bare;
+                        "(?m)^" + Pattern.quote(JSON_PREFIX),
+                        JSON_PREFIX + "\"version\":\"" + this + "\",")
+                : COMMENT_PREFIX + this + "\n" + bare;
     }
 
     /// Returns the union of both lists of versions.
-    public VersionStamp and(VersionStamp others) {
+    public VersionStamp union(VersionStamp others) {
         var all = new LinkedHashSet<>(versions);
         all.addAll(others.versions);
         return new VersionStamp(List.copyOf(all));
     }
 
     /// Whether the given version executed all runs.
-    public boolean isAll(String version) {
+    public boolean isOnlyVersion(String version) {
         return versions.equals(List.of(version));
     }
 
     /// Whether the given version is known to be a different build, whose model may differ. The
     /// first releases do not include their commit, so nothing is known about them.
-    public boolean isOtherModel(String version) {
-        return !versions.contains(version) && versions.stream().anyMatch(VersionStamp::namesCommit);
+    public boolean isDifferentBuild(String version) {
+        return !versions.contains(version)
+                && versions.stream().anyMatch(VersionStamp::includesCommit);
     }
 
     /// Whether all versions are releases.
     public boolean areReleases() {
-        return versions.stream().allMatch(it -> !namesCommit(it) || RELEASES.contains(it));
+        return versions.stream().allMatch(it -> !includesCommit(it) || RELEASES.contains(it));
     }
 
     /// Whether they precede the faults of connections and DNS in the default swarm of programs.
     public boolean precedeConnectionFaults() {
         return versions.stream()
-                .allMatch(it -> !namesCommit(it) || BEFORE_CONNECTION_FAULTS.contains(it));
+                .allMatch(it -> !includesCommit(it) || BEFORE_CONNECTION_FAULTS.contains(it));
     }
 
     /// Whether they precede the common default swarm of all programs, and `clients.settleWithin`.
-    public boolean precedeOneSwarm() {
-        return versions.stream().allMatch(it -> !namesCommit(it) || BEFORE_ONE_SWARM.contains(it));
+    public boolean precedeUnifiedSwarm() {
+        return versions.stream()
+                .allMatch(it -> !includesCommit(it) || BEFORE_UNIFIED_SWARM.contains(it));
     }
 
-    private static boolean namesCommit(String version) {
+    private static boolean includesCommit(String version) {
         return version.contains("+");
     }
 
     @Override
     public String toString() {
-        return String.join(AND, versions);
+        return String.join(SEPARATOR, versions);
     }
 }

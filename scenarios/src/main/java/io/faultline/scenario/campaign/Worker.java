@@ -45,16 +45,16 @@ import java.util.stream.Stream;
 public final class Worker {
 
     /// The size of the scenario cache. Tasks arrive grouped by scenario, so it can be small.
-    private static final int SCENARIOS = 64;
+    private static final int SCENARIO_CACHE_SIZE = 64;
 
     private final int threads;
     private final Map<List<String>, ClassLoader> loaders = new ConcurrentHashMap<>();
-    private final Map<Source, Scenario> scenarios = new Latest();
-    private final ReadWriteLock company = new ReentrantReadWriteLock();
+    private final Map<Source, Scenario> scenarioCache = new Latest();
+    private final ReadWriteLock exclusiveRunLock = new ReentrantReadWriteLock();
     private final Set<SimulationHandle> running = ConcurrentHashMap.newKeySet();
-    private final FreshRerun fresh = new FreshRerun();
+    private final FreshRerun freshRerun = new FreshRerun();
     private volatile boolean interrupted;
-    private volatile BiConsumer<RunRecord, Run> viewer = (_, _) -> {};
+    private volatile BiConsumer<RunRecord, Run> runListener = (_, _) -> {};
 
     /// A bounded cache of the most recently parsed scenarios.
     private static final class Latest extends LinkedHashMap<Source, Scenario> {
@@ -62,41 +62,41 @@ public final class Worker {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Source, Scenario> eldest) {
-            return size() > SCENARIOS;
+            return size() > SCENARIO_CACHE_SIZE;
         }
     }
 
     /// The result of one attempt at a run.
     ///
-    /// @param lackedMemory whether it ran out of memory and must be retried alone
-    private record Attempt<T>(Optional<T> kept, boolean lackedMemory) {}
+    /// @param ranOutOfMemory whether it ran out of memory and must be retried alone
+    private record Attempt<T>(Optional<T> result, boolean ranOutOfMemory) {}
 
     /// Registers a running simulation so that the worker can interrupt it.
     private final class Hold implements Run.Watcher {
-        private final Run.Watcher further;
+        private final Run.Watcher delegate;
         private SimulationHandle simulation;
 
-        Hold(Run.Watcher further) {
-            this.further = further;
+        Hold(Run.Watcher delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void runs(SimulationHandle begun) {
-            end(); // of an attempt in another JVM
+            unregister(); // of an attempt in another JVM
             simulation = begun;
             running.add(begun);
             if (interrupted) {
                 begun.interrupt();
             }
-            further.runs(begun);
+            delegate.runs(begun);
         }
 
         @Override
         public void judges() {
-            further.judges();
+            delegate.judges();
         }
 
-        void end() {
+        void unregister() {
             if (simulation != null) {
                 running.remove(simulation);
             }
@@ -111,32 +111,33 @@ public final class Worker {
     /// Sets a callback that sees each complete run once, before only its record is kept.
     ///
     /// @param viewer is called by several threads at once
-    void showTo(BiConsumer<RunRecord, Run> viewer) {
-        this.viewer = viewer;
+    void setRunListener(BiConsumer<RunRecord, Run> viewer) {
+        this.runListener = viewer;
     }
 
     /// Runs a task, twice if it asks for a determinism check.
     ///
     /// @return empty if the worker was interrupted
     public Optional<RunRecord> record(Task task) {
-        var first = record(task, options(task), viewer);
+        var first = record(task, options(task), runListener);
         if (task.twice() && first.filter(Predicate.not(RunRecord::isProvisional)).isPresent()) {
-            var second = new FutureTask<>(() -> again(task, options(task).on(Agenda.HEAP)));
+            var second = new FutureTask<>(() -> rerun(task, options(task).on(Agenda.HEAP)));
             Thread.ofPlatform().name("again").start(second);
-            var again = result(second);
+            var again = awaitResult(second);
             first = first.flatMap(one -> again.map(one::comparedWith));
         }
-        if (task.search().isEmpty() || first.filter(fresh::isNeeded).isEmpty()) {
+        if (task.search().isEmpty() || first.filter(freshRerun::isNeeded).isEmpty()) {
             return first;
         }
         var failure = first.get();
         return SimulationRunner.of(scenario(task))
-                .isolated(options(task))
-                .map(options -> again(task, options).map(rerun -> fresh.compare(failure, rerun)))
+                .isolatedRerunOptions(options(task))
+                .map(options ->
+                        rerun(task, options).map(rerun -> freshRerun.compare(failure, rerun)))
                 .orElse(first);
     }
 
-    private Optional<RunRecord> again(Task task, Run.Options options) {
+    private Optional<RunRecord> rerun(Task task, Run.Options options) {
         return record(task, options, (_, _) -> {});
     }
 
@@ -145,7 +146,7 @@ public final class Worker {
         var scenario = scenario(task);
         var timeout = task.timeout().map(RunTimeout::new);
         try (var _ = timeout.orElse(null)) {
-            return make(
+            return execute(
                     scenario,
                     timeout.map(options::watchedBy).orElse(options),
                     run -> {
@@ -175,7 +176,7 @@ public final class Worker {
                 .filter(it -> it.is(CheckKind.FAILOVER))
                 .forEach(it -> exercised.put(it.name(), it.answer() != Answer.INCONCLUSIVE));
         var assertions = SearchAssertions.of(exercised);
-        var judged = assertions.defer(run);
+        var judged = assertions.deferUnreached(run);
         var plain = RunRecord.of(task, judged);
         var log =
                 plain.signature().isClean() || plain.isViolation()
@@ -192,23 +193,23 @@ public final class Worker {
     /// Exceptions from preparing, checking or reducing the run propagate.
     ///
     /// @return empty if the worker was interrupted
-    public <T> Optional<T> make(Task task, Function<Run, T> reduction) {
-        return make(scenario(task), options(task), reduction);
+    public <T> Optional<T> execute(Task task, Function<Run, T> reduction) {
+        return execute(scenario(task), options(task), reduction);
     }
 
-    /// Like [#make(Task, Function)], for a scenario whose classes this thread can already load.
-    public <T> Optional<T> make(
+    /// Like [#execute(Task, Function)], for a scenario whose classes this thread can already load.
+    public <T> Optional<T> execute(
             Scenario scenario, Run.Options options, Function<Run, T> reduction) {
         boolean isAlone = threads == 1 || !SimulationRunner.of(scenario).sharesHeap();
-        var first = make(scenario, options, reduction, isAlone, company.readLock());
-        return first.lackedMemory()
-                ? make(scenario, options, reduction, true, company.writeLock()).kept()
-                : first.kept();
+        var first = execute(scenario, options, reduction, isAlone, exclusiveRunLock.readLock());
+        return first.ranOutOfMemory()
+                ? execute(scenario, options, reduction, true, exclusiveRunLock.writeLock()).result()
+                : first.result();
     }
 
     /// @param last whether this is the final attempt, even if it runs out of memory
     /// @param place the lock to hold during the run: shared, or exclusive to run alone
-    private <T> Attempt<T> make(
+    private <T> Attempt<T> execute(
             Scenario scenario,
             Run.Options options,
             Function<Run, T> reduction,
@@ -221,11 +222,11 @@ public final class Worker {
             if (interrupted) {
                 return new Attempt<>(Optional.empty(), false);
             }
-            return !last && lackedMemory(run)
+            return !last && ranOutOfMemory(run)
                     ? new Attempt<>(Optional.empty(), true)
                     : new Attempt<>(Optional.of(reduction.apply(run)), false);
         } finally {
-            hold.end();
+            hold.unregister();
             place.unlock();
         }
     }
@@ -240,7 +241,7 @@ public final class Worker {
         return interrupted;
     }
 
-    private static boolean lackedMemory(Run run) {
+    private static boolean ranOutOfMemory(Run run) {
         return run.result().verdict().judgements().stream()
                 .anyMatch(judgement -> judgement.is(CheckKind.MEMORY));
     }
@@ -257,16 +258,16 @@ public final class Worker {
                             loaders.computeIfAbsent(task.classPath(), Worker::loader));
         }
         var source = source(task);
-        var scenario = known(source).orElseGet(() -> parse(source));
-        synchronized (scenarios) {
-            scenarios.put(source, scenario);
+        var scenario = cachedScenario(source).orElseGet(() -> parse(source));
+        synchronized (scenarioCache) {
+            scenarioCache.put(source, scenario);
         }
         return task.guided().isPresent() ? scenario : scenario.withSeed(task.seed());
     }
 
-    private Optional<Scenario> known(Source source) {
-        synchronized (scenarios) {
-            return Optional.ofNullable(scenarios.get(source));
+    private Optional<Scenario> cachedScenario(Source source) {
+        synchronized (scenarioCache) {
+            return Optional.ofNullable(scenarioCache.get(source));
         }
     }
 
@@ -286,7 +287,7 @@ public final class Worker {
         return new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()).build().scenario();
     }
 
-    private static <T> T result(FutureTask<T> task) {
+    private static <T> T awaitResult(FutureTask<T> task) {
         boolean called = false;
         try {
             while (true) {

@@ -16,7 +16,7 @@ import java.util.List;
 /// reads.
 final class ClientChecks extends ScenarioValidator {
 
-    private static final Duration SHORTEST_VERIFY = Duration.ofSeconds(1);
+    private static final Duration MIN_VERIFY_DURATION = Duration.ofSeconds(1);
 
     ClientChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);
@@ -28,7 +28,7 @@ final class ClientChecks extends ScenarioValidator {
                 .ifPresent(clients -> {
                     checkSelectors();
                     bindings.at("phases.verify", Duration.class)
-                            .filter(verify -> verify.value().compareTo(SHORTEST_VERIFY) < 0)
+                            .filter(verify -> verify.value().compareTo(MIN_VERIFY_DURATION) < 0)
                             .ifPresent(verify ->
                                     problems.add(
                                             verify.place(),
@@ -65,7 +65,8 @@ final class ClientChecks extends ScenarioValidator {
                 problems.add(
                         host.place(), "hosts must name programs; '%s' is none".formatted(name));
             } else if (programs.hostsBehind(name).stream()
-                    .anyMatch(it -> programs.programOn(it).flatMap(programs::starts).isPresent())) {
+                    .anyMatch(it ->
+                            programs.programOn(it).flatMap(programs::startDelay).isPresent())) {
                 problems.add(
                         host.place(),
                         "%s must not have 'starts', because the warm-up waits for it to respond"
@@ -83,7 +84,7 @@ final class ClientChecks extends ScenarioValidator {
     private void checkSelector(String request, String key) {
         bindings.at(request + "." + key, String.class)
                 .ifPresent(path ->
-                        DriverClassPath.mistakeIn(path.value())
+                        DriverClassPath.jsonPathError(path.value())
                                 .ifPresent(mistake ->
                                         problems.add(
                                                 path.place(),

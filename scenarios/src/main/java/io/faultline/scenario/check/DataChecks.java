@@ -28,7 +28,7 @@ import java.util.Optional;
 final class DataChecks extends ScenarioValidator {
 
     /// How long a replica may be missing by default.
-    private static final Duration REBUILT_AFTER = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_REBUILD_DELAY = Duration.ofMinutes(1);
 
     DataChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);
@@ -38,7 +38,7 @@ final class DataChecks extends ScenarioValidator {
     void check() {
         checkBuckets();
         checkMigration();
-        checkScope();
+        checkRecoveryScope();
         checkFailover();
         checkReplication();
     }
@@ -59,7 +59,8 @@ final class DataChecks extends ScenarioValidator {
                         && (number < 0 || number >= count)) {
                     problems.add(
                             found.place(),
-                            "unknown bucket %s; known: %s".formatted(number, range("", count)));
+                            "unknown bucket %s; known: %s"
+                                    .formatted(number, formatNameRange("", count)));
                 }
             }
         }
@@ -90,7 +91,7 @@ final class DataChecks extends ScenarioValidator {
                 problems.add(
                         asked.place(),
                         "unknown bucket %s; known: %s"
-                                .formatted(asked.value().bucket(), range("", count)));
+                                .formatted(asked.value().bucket(), formatNameRange("", count)));
             }
         }
     }
@@ -100,7 +101,8 @@ final class DataChecks extends ScenarioValidator {
     private void checkReplicas() {
         for (var name : List.of("lag", "rebuildAfter")) {
             bindings.at("topology.buckets." + name, Duration.class)
-                    .filter(found -> name.equals("lag") || !found.value().equals(REBUILT_AFTER))
+                    .filter(found ->
+                            name.equals("lag") || !found.value().equals(DEFAULT_REBUILD_DELAY))
                     .ifPresent(found ->
                             problems.add(
                                     found.place(),
@@ -112,7 +114,7 @@ final class DataChecks extends ScenarioValidator {
     }
 
     /// Buckets are always recovered whole, so no other recovery scope is allowed.
-    private void checkScope() {
+    private void checkRecoveryScope() {
         var topology = bindings.at("topology", Topology.class);
         bindings.at("protocol.recovery.scope", Scope.class)
                 .filter(scope -> !(scope.value() instanceof Whole))
@@ -167,7 +169,7 @@ final class DataChecks extends ScenarioValidator {
             problems.add(
                     place,
                     "unknown key %s; known: %s"
-                            .formatted(key, range("", replication.get().value().keys())));
+                            .formatted(key, formatNameRange("", replication.get().value().keys())));
         }
     }
 }

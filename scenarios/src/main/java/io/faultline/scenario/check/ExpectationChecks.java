@@ -28,7 +28,7 @@ import java.util.Set;
 /// must have a known name, and must be observable with the scenario's settings.
 final class ExpectationChecks extends ScenarioValidator {
 
-    private static final Set<Class<?>> OF_MESSAGES =
+    private static final Set<Class<?>> MESSAGE_OBSERVATIONS =
             Set.of(Observed.MessageDelivered.class, Observed.MessageDropped.class);
 
     private final Vocabulary vocabulary;
@@ -49,22 +49,22 @@ final class ExpectationChecks extends ScenarioValidator {
 
     private void checkNames() {
         checkNames("invariant", "expect.always[", vocabulary.always());
-        checkPromises("expect.breaks[", Set.of());
-        checkPromises("expect.tolerates[", vocabulary.diagnoses());
+        checkGuarantees("expect.breaks[", Set.of());
+        checkGuarantees("expect.tolerates[", vocabulary.diagnoses());
         checkNamedOnce();
         checkNames("verdict", "expect.never[", vocabulary.never());
         checkNames("milestone", "expect.sometimes[", vocabulary.sometimes());
         checkNames("goal", "expect.eventually[", vocabulary.eventually());
-        checkNeeds();
+        checkGoalRequirements();
         checkThreads();
     }
 
     /// Only programs have threads that can fail.
     private void checkThreads() {
-        if (hasPrograms() || !below("protocol.actors.").isEmpty()) {
+        if (hasPrograms() || !stringsUnder("protocol.actors.").isEmpty()) {
             return;
         }
-        for (var name : below("expect.")) {
+        for (var name : stringsUnder("expect.")) {
             if (Arrays.stream(Occurrence.values())
                     .anyMatch(it -> it.isOfPrograms() && it.label().equals(name.value()))) {
                 problems.add(name.place(), "'%s' requires programs".formatted(name.value()));
@@ -73,7 +73,7 @@ final class ExpectationChecks extends ScenarioValidator {
     }
 
     private void checkNames(String what, String path, Set<String> known) {
-        for (var name : below(path)) {
+        for (var name : stringsUnder(path)) {
             checkName(what, name.value(), name.place(), known);
         }
     }
@@ -81,8 +81,8 @@ final class ExpectationChecks extends ScenarioValidator {
     /// Only guarantees can be listed as broken or tolerated; built-in invariants always hold.
     ///
     /// @param others further names that are allowed
-    private void checkPromises(String path, Set<String> others) {
-        for (var name : below(path)) {
+    private void checkGuarantees(String path, Set<String> others) {
+        for (var name : stringsUnder(path)) {
             if (others.contains(name.value())) {
                 continue;
             }
@@ -106,7 +106,7 @@ final class ExpectationChecks extends ScenarioValidator {
     private void checkNamedOnce() {
         var named = new HashMap<String, String>();
         for (var key : List.of("always", "breaks", "tolerates")) {
-            for (var name : below("expect." + key + "[")) {
+            for (var name : stringsUnder("expect." + key + "[")) {
                 var before = named.putIfAbsent(name.value(), key);
                 if (before != null && !before.equals(key)) {
                     problems.add(
@@ -119,11 +119,11 @@ final class ExpectationChecks extends ScenarioValidator {
     }
 
     /// The component that a goal refers to must be configured.
-    private void checkNeeds() {
-        for (var name : below("expect.eventually[")) {
+    private void checkGoalRequirements() {
+        for (var name : stringsUnder("expect.eventually[")) {
             goal(name.value())
                     .flatMap(Goal::need)
-                    .filter(need -> !isThere(need))
+                    .filter(need -> !isConfigured(need))
                     .ifPresent(need ->
                             problems.add(
                                     name.place(),
@@ -133,14 +133,14 @@ final class ExpectationChecks extends ScenarioValidator {
 
     private Optional<Goal> goal(String name) {
         if (Own.isMeant(name) && !vocabulary.eventually().isEmpty()) {
-            return isThere(OwnGoal.class, name)
+            return customClassExists(OwnGoal.class, name)
                     ? Optional.of(Own.named(OwnGoal.class, name))
                     : Optional.empty();
         }
         return Goal.all().stream().filter(goal -> goal.name().equals(name)).findFirst();
     }
 
-    private boolean isThere(Need need) {
+    private boolean isConfigured(Need need) {
         return switch (need) {
             case HANDLERS -> handlers().size() > 1;
             case BARRIER -> bindings.at("protocol.barrier", BarrierSettings.class).isPresent();
@@ -159,26 +159,26 @@ final class ExpectationChecks extends ScenarioValidator {
         }
         for (Binding<?> found : bindings.all(Pattern.class)) {
             if (found.value() instanceof Pattern<?> pattern
-                    && OF_MESSAGES.contains(pattern.kind())) {
-                unobserved(pattern.name(), found.place());
+                    && MESSAGE_OBSERVATIONS.contains(pattern.kind())) {
+                reportMessagesRequired(pattern.name(), found.place());
             }
         }
         for (var key : List.of("expect.never[", "expect.sometimes[")) {
-            below(key).stream()
+            stringsUnder(key).stream()
                     .filter(name -> name.value().equals(Occurrence.MESSAGE_LOST.label()))
-                    .forEach(name -> unobserved(name.value(), name.place()));
+                    .forEach(name -> reportMessagesRequired(name.value(), name.place()));
         }
-        for (var metric : below("thresholds.")) {
+        for (var metric : stringsUnder("thresholds.")) {
             var name = metric.value().replaceFirst("\\{.*", "").strip();
             if (metric.path().endsWith("#key")
                     && vocabulary.metrics().contains(name)
                     && vocabulary.tags().apply(name).containsKey("message")) {
-                unobserved(name, metric.place());
+                reportMessagesRequired(name, metric.place());
             }
         }
     }
 
-    private void unobserved(String what, Place place) {
+    private void reportMessagesRequired(String what, Place place) {
         problems.add(
                 place,
                 "'%s' requires recorded messages, but observe.messages is false".formatted(what));

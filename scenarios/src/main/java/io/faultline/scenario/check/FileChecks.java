@@ -21,12 +21,12 @@ final class FileChecks extends ScenarioValidator {
     }
 
     private void check(Programs programs, String program) {
-        var settings = programs.whole(program);
+        var settings = programs.resolvedSettings(program);
         var path = "programs." + program;
         for (var name : settings.files().map(it -> it.texts().keySet()).orElse(Set.of())) {
             settings.files()
                     .orElseThrow()
-                    .mistakeIn(name, settings)
+                    .validateName(name, settings)
                     .ifPresent(mistake ->
                             problems.add(
                                     bindings.at(path + ".files." + name + "#key", Object.class)

@@ -16,7 +16,7 @@ public final class MetricScope {
     /// Returns an error message if the metric does not apply to the system.
     ///
     /// @param ofPrograms whether the system consists of programs, and has no shards
-    public static Optional<String> mismatch(Metric metric, boolean ofPrograms) {
+    public static Optional<String> mismatchMessage(Metric metric, boolean ofPrograms) {
         if (!ofPrograms && metric instanceof ProgramMetrics) {
             return Optional.of(
                     "'%s' is measured only in scenarios with programs and without shards; see 'faultline help metrics'"
@@ -26,7 +26,7 @@ public final class MetricScope {
         if (ofPrograms
                 && metric instanceof Metrics
                 && !available.contains(metric)
-                && !ShardlessChecks.isMeasured(metric.key())) {
+                && !ShardlessChecks.isGenericMetric(metric.key())) {
             return Optional.of(
                     "'%s' is not measured for programs; use one of %s"
                             .formatted(

@@ -31,7 +31,7 @@ final class OrchestrationChecks extends ScenarioValidator {
     }
 
     private void checkHealthCheck(Programs programs, String name) {
-        var settings = programs.whole(name);
+        var settings = programs.resolvedSettings(name);
         boolean isNative =
                 settings.isCommand()
                         || settings.service().flatMap(ServiceKind::nativeServer).isPresent();
@@ -48,14 +48,14 @@ final class OrchestrationChecks extends ScenarioValidator {
     }
 
     private void checkDependencies(Programs programs, String name) {
-        for (var dependency : below("programs." + name + ".depends_on")) {
+        for (var dependency : stringsUnder("programs." + name + ".depends_on")) {
             if (dependency.path().endsWith(".condition")) {
                 continue;
             }
             if (programs.hosts(dependency.value()).isEmpty()) {
                 var known = programs.programs().keySet();
-                unknown("program", dependency, Names.listed(known), known);
-            } else if (leadsTo(programs, dependency.value(), name, new HashSet<>())) {
+                reportUnknown("program", dependency, Names.listed(known), known);
+            } else if (dependsOn(programs, dependency.value(), name, new HashSet<>())) {
                 problems.add(
                         dependency.place(),
                         "%s waits for itself through '%s'; remove one of the dependencies"
@@ -64,13 +64,13 @@ final class OrchestrationChecks extends ScenarioValidator {
         }
     }
 
-    private static boolean leadsTo(Programs programs, String from, String to, Set<String> seen) {
+    private static boolean dependsOn(Programs programs, String from, String to, Set<String> seen) {
         var program = programs.programOn(from).orElse(from);
         return program.equals(to)
                 || seen.add(program)
                         && programs.programs().containsKey(program)
-                        && programs.whole(program).dependencyNames().stream()
-                                .anyMatch(it -> leadsTo(programs, it, to, seen));
+                        && programs.resolvedSettings(program).dependencyNames().stream()
+                                .anyMatch(it -> dependsOn(programs, it, to, seen));
     }
 
     private void checkFailover(Binding<FailoverBound> failover) {

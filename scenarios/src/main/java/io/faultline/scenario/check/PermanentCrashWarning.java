@@ -17,7 +17,7 @@ public final class PermanentCrashWarning {
     private PermanentCrashWarning() {}
 
     /// Returns the warning, if it applies.
-    public static Optional<String> remark(Scenario scenario) {
+    public static Optional<String> warningFor(Scenario scenario) {
         var protocol = scenario.protocol();
         boolean isStarted =
                 protocol.recovery().starts() != Starts.NOTHING

@@ -111,7 +111,7 @@ final class ProgramChecks extends ScenarioValidator {
                         .toList();
         for (var role : bindings.all(NamedRole.class)) {
             if (!known.contains(role.value().name())) {
-                unknown("role", role, Names.listed(known), known);
+                reportUnknown("role", role, Names.listed(known), known);
             }
         }
     }

@@ -26,7 +26,7 @@ final class ProgramFaultChecks extends ScenarioValidator {
                 reject(Kind.name(fault.value()), fault.place());
             }
         }
-        for (var kind : below("swarm.kinds")) {
+        for (var kind : stringsUnder("swarm.kinds")) {
             var type = Names.kinds(Fault.class).get(kind.value());
             if (type != null && ProgramFault.class.isAssignableFrom(type)) {
                 reject(kind.value(), kind.place());

@@ -52,10 +52,10 @@ final class ProtocolChecks extends ScenarioValidator {
 
     private void checkHandlers() {
         var handlers = handlers();
-        for (var name : below("script[")) {
+        for (var name : stringsUnder("script[")) {
             if (name.path().matches("script\\[\\d+]\\.(suspect|confirm)\\.by")
                     && !handlers.contains(name.value())) {
-                unknown("handler", name, Names.listed(handlers), handlers);
+                reportUnknown("handler", name, Names.listed(handlers), handlers);
             }
         }
     }
@@ -101,21 +101,21 @@ final class ProtocolChecks extends ScenarioValidator {
         }
         for (var part : List.of("barrier", "balancer", "ghosts", "monitor", "dependencies")) {
             bindings.at("protocol." + part, Part.class)
-                    .ifPresent(found -> needsCoordinator(part, found.place()));
+                    .ifPresent(found -> reportCoordinatorRequired(part, found.place()));
         }
         bindings.at("protocol.members.declaredFailed", Reaction.class)
-                .ifPresent(found -> needsCoordinator("declaredFailed", found.place()));
+                .ifPresent(found -> reportCoordinatorRequired("declaredFailed", found.place()));
         bindings.at("protocol.members.leaseOver", MemberLease.class)
-                .ifPresent(found -> needsCoordinator("leaseOver", found.place()));
+                .ifPresent(found -> reportCoordinatorRequired("leaseOver", found.place()));
         bindings.at("protocol.members.returns", AsNew.class)
-                .ifPresent(found -> needsCoordinator("as-new", found.place()));
-        below("protocol.handlers.").stream()
+                .ifPresent(found -> reportCoordinatorRequired("as-new", found.place()));
+        stringsUnder("protocol.handlers.").stream()
                 .findFirst()
-                .ifPresent(found -> needsCoordinator("handlers", found.place()));
+                .ifPresent(found -> reportCoordinatorRequired("handlers", found.place()));
         Stream.of("protocol.detector.watch", "protocol.detector.silence.watch")
                 .flatMap(path -> bindings.at(path, Watch.class).stream())
                 .filter(watch -> !(watch.value() instanceof Coordinator))
-                .forEach(watch -> needsCoordinator("watch", watch.place()));
+                .forEach(watch -> reportCoordinatorRequired("watch", watch.place()));
         bindings.all(NodeId.class).stream()
                 .filter(node -> node.path().startsWith("protocol.leadership."))
                 .filter(node -> node.value().equals(Topology.COORDINATOR))
@@ -126,7 +126,7 @@ final class ProtocolChecks extends ScenarioValidator {
                                         + " vote"));
     }
 
-    private void needsCoordinator(String part, Place place) {
+    private void reportCoordinatorRequired(String part, Place place) {
         problems.add(
                 place,
                 "'%s' requires a fixed coordinator; remove it, or set leadership: fixed"
@@ -143,7 +143,8 @@ final class ProtocolChecks extends ScenarioValidator {
                 bindings.at("protocol.leadership", Leadership.class)
                         .filter(found -> found.value() instanceof ViewOrder);
         if (views.isEmpty()) {
-            order.ifPresent(found -> needs("view-order", "detector: views", found.place()));
+            order.ifPresent(
+                    found -> reportSettingRequired("view-order", "detector: views", found.place()));
         }
         var leadership = order.map(found -> (ViewOrder) found.value());
         var registry = leadership.flatMap(ViewOrder::registry);
@@ -151,14 +152,14 @@ final class ProtocolChecks extends ScenarioValidator {
         for (var action : bindings.all(Action.class)) {
             switch (action.value()) {
                 case ChangeView _ when views.isEmpty() ->
-                        needs("change-view", "detector: views", action.place());
+                        reportSettingRequired("change-view", "detector: views", action.place());
                 case Register _ when registry.isEmpty() ->
-                        needs(
+                        reportSettingRequired(
                                 "register",
                                 "leadership: { kind: view-order, registry: {} }",
                                 action.place());
                 case Propose _ when committee.isEmpty() ->
-                        needs(
+                        reportSettingRequired(
                                 "propose",
                                 "leadership: { kind: view-order, committee: {} }",
                                 action.place());
@@ -167,7 +168,7 @@ final class ProtocolChecks extends ScenarioValidator {
         }
     }
 
-    private void needs(String what, String setting, Place place) {
+    private void reportSettingRequired(String what, String setting, Place place) {
         problems.add(place, "'%s' requires %s in protocol".formatted(what, setting));
     }
 

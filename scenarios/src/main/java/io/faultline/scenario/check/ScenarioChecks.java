@@ -45,6 +45,8 @@ public final class ScenarioChecks extends ScenarioValidator {
         bindings.at("apiVersion", String.class)
                 .filter(version -> !version.value().equals(Scenario.API_VERSION))
                 .ifPresent(version ->
-                        problems.add(version.place(), FormerDefaults.unknown(version.value())));
+                        problems.add(
+                                version.place(),
+                                FormerDefaults.unknownVersionMessage(version.value())));
     }
 }

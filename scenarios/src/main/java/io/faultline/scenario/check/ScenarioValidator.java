@@ -26,7 +26,7 @@ abstract class ScenarioValidator {
     static final String COORDINATOR = Topology.COORDINATOR.name();
 
     /// The kinds of names that may refer to a custom class, with the interface it must implement.
-    private static final Map<String, Class<?>> OWN =
+    private static final Map<String, Class<?>> CUSTOM_CLASS_INTERFACES =
             Map.of(
                     "goal", OwnGoal.class,
                     "metric", Metric.class,
@@ -43,7 +43,7 @@ abstract class ScenarioValidator {
 
     abstract void check();
 
-    List<Binding<String>> below(String path) {
+    List<Binding<String>> stringsUnder(String path) {
         return bindings.all(String.class).stream()
                 .filter(found -> found.path().startsWith(path))
                 .toList();
@@ -54,7 +54,7 @@ abstract class ScenarioValidator {
     }
 
     List<String> handlers() {
-        return below("protocol.handlers.").stream()
+        return stringsUnder("protocol.handlers.").stream()
                 .filter(name -> name.path().endsWith("#key"))
                 .map(Binding::value)
                 .toList();
@@ -62,7 +62,7 @@ abstract class ScenarioValidator {
 
     /// The names under `roles`, which include those of replicated services.
     List<String> describedRoles() {
-        return below("roles.").stream()
+        return stringsUnder("roles.").stream()
                 .filter(name -> name.path().matches("roles\\.[^.]+#key"))
                 .map(Binding::value)
                 .toList();
@@ -83,11 +83,11 @@ abstract class ScenarioValidator {
                 .anyMatch(it -> it.path().startsWith("programs."));
     }
 
-    static String range(String letter, int size) {
+    static String formatNameRange(String letter, int size) {
         return size == 1 ? letter + "0" : letter + "0 … " + letter + (size - 1);
     }
 
-    void unknown(String what, Binding<?> found, String known, Collection<String> near) {
+    void reportUnknown(String what, Binding<?> found, String known, Collection<String> near) {
         var name = found.value().toString();
         problems.add(
                 found.place(),
@@ -97,7 +97,7 @@ abstract class ScenarioValidator {
     }
 
     void checkName(String what, String name, Place place, Set<String> known) {
-        var family = OWN.get(what);
+        var family = CUSTOM_CLASS_INTERFACES.get(what);
         if (!known.isEmpty() && family != null && Own.isMeant(name)) {
             try {
                 Own.named(family, name);
@@ -111,7 +111,7 @@ abstract class ScenarioValidator {
         }
     }
 
-    static boolean isThere(Class<?> family, String own) {
+    static boolean customClassExists(Class<?> family, String own) {
         try {
             Own.named(family, own);
             return true;

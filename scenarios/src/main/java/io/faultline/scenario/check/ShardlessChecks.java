@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// would hold vacuously.
 public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems problems) {
 
-    private static final List<String> EXPECTED =
+    private static final List<String> EXPECTATION_PATHS =
             List.of(
                     "expect.always[",
                     "expect.breaks[",
@@ -39,29 +39,31 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
                     "expect.eventually[");
 
     /// Expectations that apply to any system.
-    private static final Set<String> OF_ALL =
+    private static final Set<String> GENERIC_EXPECTATIONS =
             Set.of("time-monotone", "message-lost", "programs-up");
 
     void check() {
         if (bindings.at("topology.partitions", Integer.class).map(Binding::value).orElse(1) != 0) {
             return;
         }
-        bindings.at("workload", Object.class).ifPresent(it -> refuse("workload", it.place()));
-        bindings.at("protocol", Protocol.class).ifPresent(it -> checkParts(it.value()));
+        bindings.at("workload", Object.class)
+                .ifPresent(it -> reportNotApplicable("workload", it.place()));
+        bindings.at("protocol", Protocol.class).ifPresent(it -> checkProtocolSettings(it.value()));
         for (var name : bindings.all(String.class)) {
             boolean isExpected =
-                    EXPECTED.stream().anyMatch(name.path()::startsWith) && isKnown(name.value());
+                    EXPECTATION_PATHS.stream().anyMatch(name.path()::startsWith)
+                            && isKnown(name.value());
             boolean isMetric =
                     name.path().startsWith("thresholds.")
                             && name.path().endsWith("#key")
                             && !ScenarioValidator.hasPrograms(bindings)
-                            && !isMeasured(name.value());
+                            && !isGenericMetric(name.value());
             if ((isExpected || isMetric)
-                    && !OF_ALL.contains(name.value())
+                    && !GENERIC_EXPECTATIONS.contains(name.value())
                     && HistoryCheck.named(name.value()).isEmpty()
-                    && !isOfPrograms(name.value())
+                    && !appliesToPrograms(name.value())
                     && !Own.isMeant(name.value())) {
-                refuse(name.value(), name.place());
+                reportNotApplicable(name.value(), name.place());
             }
         }
     }
@@ -77,7 +79,7 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
                 .anyMatch(names -> names.isEmpty() || names.contains(name));
     }
 
-    private boolean isOfPrograms(String name) {
+    private boolean appliesToPrograms(String name) {
         return name.equals(Judge.ANYTHING)
                         || Diagnosis.named(name).filter(Diagnosis::appliesToPrograms).isPresent()
                                 && !name.endsWith("{parked}")
@@ -87,24 +89,24 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
     }
 
     /// Rejects protocol settings that differ from their defaults, since they would have no effect.
-    private void checkParts(Protocol protocol) {
+    private void checkProtocolSettings(Protocol protocol) {
         for (var part : Unbinder.tree(protocol).entries()) {
             if (!part.name().equals("actors")
                     && Standard.PROTOCOLS.stream()
                             .map(standard -> standard.get(part.name()))
                             .noneMatch(Optional.of(part.value())::equals)) {
                 bindings.at("protocol." + part.name(), Object.class)
-                        .ifPresent(it -> refuse(part.name(), it.place()));
+                        .ifPresent(it -> reportNotApplicable(part.name(), it.place()));
             }
         }
     }
 
     /// Whether a metric applies to any system, with or without shards.
-    public static boolean isMeasured(String metric) {
+    public static boolean isGenericMetric(String metric) {
         return metric.startsWith("message");
     }
 
-    private void refuse(String what, Place place) {
+    private void reportNotApplicable(String what, Place place) {
         problems.add(
                 place,
                 (ScenarioValidator.hasPrograms(bindings)

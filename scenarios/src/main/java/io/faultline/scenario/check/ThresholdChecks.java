@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 /// system, its tag filters (as in `{during:chaos}`) must be valid, and its conditions must parse.
 final class ThresholdChecks extends ScenarioValidator {
 
-    private static final int MOST_PARTITIONS = 1_000_000;
+    private static final int MAX_SHARDS = 1_000_000;
 
     /// The suffix that a condition's path adds to the path of its metric.
-    private static final String CONDITION = "\\[\\d+](\\.\\w+)?$";
+    private static final String CONDITION_PATH_SUFFIX = "\\[\\d+](\\.\\w+)?$";
 
     private final Vocabulary vocabulary;
 
@@ -44,20 +44,20 @@ final class ThresholdChecks extends ScenarioValidator {
 
     @Override
     void check() {
-        var thresholds = below("thresholds.");
+        var thresholds = stringsUnder("thresholds.");
         var conditions =
                 thresholds.stream()
                         .collect(
-                                Collectors.groupingBy(
-                                        found -> found.path().replaceFirst(CONDITION, "")));
+                                Collectors.groupingBy(found ->
+                                        found.path().replaceFirst(CONDITION_PATH_SUFFIX, "")));
         for (var metric : thresholds) {
             if (metric.path().endsWith("#key")) {
                 var name = metric.value().replaceFirst("\\{.*", "").strip();
                 checkName("metric", name, metric.place(), vocabulary.metrics());
                 boolean isThere =
                         vocabulary.metrics().contains(name)
-                                || Own.isMeant(name) && isThere(Metric.class, name);
-                if (checkSystem(name, metric.place())
+                                || Own.isMeant(name) && customClassExists(Metric.class, name);
+                if (checkMetricApplies(name, metric.place())
                         && (vocabulary.metrics().isEmpty() || isThere && checkTags(name, metric))) {
                     checkConditions(
                             metric.value(),
@@ -67,17 +67,18 @@ final class ThresholdChecks extends ScenarioValidator {
         }
     }
 
-    private boolean isOfPrograms() {
+    private boolean isProgramScenario() {
         return hasPrograms() && size("topology.partitions") == 0;
     }
 
     /// Whether a metric exists in this kind of system.
-    private boolean checkSystem(String name, Place place) {
+    private boolean checkMetricApplies(String name, Place place) {
         var problem =
                 Metric.all().stream()
                         .filter(metric -> metric.key().equals(name))
                         .findFirst()
-                        .flatMap(metric -> MetricScope.mismatch(metric, isOfPrograms()));
+                        .flatMap(
+                                metric -> MetricScope.mismatchMessage(metric, isProgramScenario()));
         problem.ifPresent(message -> problems.add(place, message));
         return problem.isEmpty();
     }
@@ -86,7 +87,7 @@ final class ThresholdChecks extends ScenarioValidator {
     private Map<String, List<String>> allowedTags(String metric) {
         var allowed = new LinkedHashMap<>(vocabulary.tags().apply(metric));
         if (allowed.containsKey(Tag.OPERATION.label()) && !Own.isMeant(metric)) {
-            if (isOfPrograms()) {
+            if (isProgramScenario()) {
                 allowed.keySet().retainAll(Tag.OF_CALL.stream().map(Tag::label).toList());
             } else {
                 allowed.remove(Tag.OPERATION.label());
@@ -153,9 +154,9 @@ final class ThresholdChecks extends ScenarioValidator {
     }
 
     private void checkTag(String tag, String value, List<String> choices, Place place) {
-        var known = choices.isEmpty() ? inSystem(tag) : choices;
+        var known = choices.isEmpty() ? systemTagValues(tag) : choices;
         if (!known.contains(value)) {
-            var shown = shown(tag, value, known);
+            var shown = formatAllowedValues(tag, value, known);
             problems.add(place, "unknown %s '%s'%s".formatted(tag, value, shown));
         } else if (tag.equals("during")
                 && bindings.at("phases." + value, Duration.class)
@@ -168,13 +169,15 @@ final class ThresholdChecks extends ScenarioValidator {
 
     /// Formats the allowed values for an error message. An index that is merely out of range gets
     /// no spelling suggestion.
-    private String shown(String tag, String value, Collection<String> known) {
+    private String formatAllowedValues(String tag, String value, Collection<String> known) {
         var numbered =
                 switch (tag) {
-                    case "partition" -> range("P", size("topology.partitions"));
-                    case "node" -> hasPrograms() ? "" : range("n", known.size());
+                    case "partition" -> formatNameRange("P", size("topology.partitions"));
+                    case "node" -> hasPrograms() ? "" : formatNameRange("n", known.size());
                     case "from", "to" ->
-                            hasPrograms() ? "" : range("n", known.size() - 1) + ", " + COORDINATOR;
+                            hasPrograms()
+                                    ? ""
+                                    : formatNameRange("n", known.size() - 1) + ", " + COORDINATOR;
                     default -> "";
                 };
         return numbered.isEmpty()
@@ -185,24 +188,25 @@ final class ThresholdChecks extends ScenarioValidator {
     }
 
     /// The values of a tag that depend on the system.
-    private Collection<String> inSystem(String tag) {
+    private Collection<String> systemTagValues(String tag) {
         return switch (tag) {
             case "partition" ->
-                    IntStream.range(0, Math.min(size("topology.partitions"), MOST_PARTITIONS))
+                    IntStream.range(0, Math.min(size("topology.partitions"), MAX_SHARDS))
                             .mapToObj(i -> "P" + i)
                             .toList();
-            case "node" -> of(topology -> TopologyChecks.nodes(topology, false));
+            case "node" -> topologyNames(topology -> TopologyChecks.nodes(topology, false));
             case "from", "to" ->
                     Stream.concat(
-                                    of(topology -> TopologyChecks.nodes(topology, true)).stream(),
+                                    topologyNames(topology -> TopologyChecks.nodes(topology, true))
+                                            .stream(),
                                     programs().stream()
                                             .flatMap(it -> it.programs().keySet().stream()))
                             .distinct()
                             .toList();
-            case "region" -> of(Topology::regionNames);
-            case "zone" -> of(Topology::zoneNames);
-            case "rack" -> of(Topology::rackNames);
-            case "fault" -> faults();
+            case "region" -> topologyNames(Topology::regionNames);
+            case "zone" -> topologyNames(Topology::zoneNames);
+            case "rack" -> topologyNames(Topology::rackNames);
+            case "fault" -> faultTagValues();
             case "handler" -> handlers();
             case "by" -> Stream.concat(Stream.of(COORDINATOR), handlers().stream()).toList();
             case "handlers" -> {
@@ -218,7 +222,7 @@ final class ThresholdChecks extends ScenarioValidator {
         };
     }
 
-    private List<String> of(Function<Topology, List<String>> names) {
+    private List<String> topologyNames(Function<Topology, List<String>> names) {
         return bindings.at("topology", Topology.class)
                 .map(Binding::value)
                 .map(names)
@@ -227,7 +231,7 @@ final class ThresholdChecks extends ScenarioValidator {
 
     /// Returns the values of the `fault` tag: the kinds that the scenario lists, or all kinds if it
     /// generates random faults.
-    private List<String> faults() {
+    private List<String> faultTagValues() {
         var drawn = bindings.at("swarm", Swarm.class).isPresent();
         return Stream.of(
                         bindings.all(Fault.class).stream().map(fault -> Kind.name(fault.value())),

@@ -25,9 +25,9 @@ import java.util.Optional;
 /// before the chaos phase ends, and durations and repetition counts must stay within limits.
 final class TimeChecks extends ScenarioValidator {
 
-    private static final int MOST_STRIKES = 1_000_000;
+    private static final int MAX_INJECTIONS = 1_000_000;
 
-    private static final Duration LONGEST = Duration.ofDays(20_000);
+    private static final Duration MAX_DURATION = Duration.ofDays(20_000);
 
     TimeChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);
@@ -35,26 +35,26 @@ final class TimeChecks extends ScenarioValidator {
 
     @Override
     void check() {
-        checkLengths();
+        checkDurations();
         checkTimes();
     }
 
     /// Limits each duration so that a sum of several fits in the 292 years of virtual time.
-    private void checkLengths() {
+    private void checkDurations() {
         for (var given : bindings.all(Duration.class)) {
-            checkLength(given.value(), given.place());
+            checkDuration(given.value(), given.place());
         }
         for (var within : bindings.all(Within.class)) {
-            within.value().limit().ifPresent(limit -> checkLength(limit, within.place()));
+            within.value().limit().ifPresent(limit -> checkDuration(limit, within.place()));
         }
     }
 
-    private void checkLength(Duration length, Place place) {
-        if (length.compareTo(LONGEST) > 0) {
+    private void checkDuration(Duration length, Place place) {
+        if (length.compareTo(MAX_DURATION) > 0) {
             problems.add(
                     place,
                     "%s is too long; the maximum is %s (54 years)"
-                            .formatted(Durations.print(length), Durations.print(LONGEST)));
+                            .formatted(Durations.print(length), Durations.print(MAX_DURATION)));
         }
     }
 
@@ -70,16 +70,18 @@ final class TimeChecks extends ScenarioValidator {
         checkRepeats(chaos.get().value());
         for (var at : bindings.all(At.class)) {
             checkTime(at.value().time(), end, at.place());
-            checkBegin(at.value().time(), chaos.get().value(), settled, at.place());
+            checkFaultStart(at.value().time(), chaos.get().value(), settled, at.place());
         }
         for (var during : bindings.all(During.class)) {
             checkTime(during.value().span().to(), end, during.place());
-            checkBegin(during.value().span().from(), chaos.get().value(), settled, during.place());
+            checkFaultStart(
+                    during.value().span().from(), chaos.get().value(), settled, during.place());
         }
         checkOutages(chaos.get().value(), settled);
         for (var within : bindings.all(Span.class)) {
             if (within.path().matches("faults\\[\\d+]\\.within")) {
-                checkBegin(within.value().from(), chaos.get().value(), settled, within.place());
+                checkFaultStart(
+                        within.value().from(), chaos.get().value(), settled, within.place());
             }
         }
         for (var at : bindings.all(Duration.class)) {
@@ -100,7 +102,7 @@ final class TimeChecks extends ScenarioValidator {
         var late = new LinkedHashMap<String, List<Binding<Outage>>>();
         for (var outage : bindings.all(Outage.class)) {
             var path = outage.path().substring(0, outage.path().indexOf(']') + 1);
-            begin(path, outage.value())
+            outageStart(path, outage.value())
                     .filter(down ->
                             down.compareTo(chaos.plus(settled)) > 0
                                     || down.compareTo(chaos) >= 0 && settled.isPositive())
@@ -108,7 +110,7 @@ final class TimeChecks extends ScenarioValidator {
         }
         late.forEach((path, outages) -> {
             var first = outages.getFirst();
-            var down = begin(path, first.value()).orElseThrow();
+            var down = outageStart(path, first.value()).orElseThrow();
             var more =
                     outages.size() == 1
                             ? ""
@@ -117,14 +119,14 @@ final class TimeChecks extends ScenarioValidator {
             problems.add(
                     first.place(),
                     (down.compareTo(chaos.plus(settled)) > 0
-                                    ? afterTheEnd(down, chaos.plus(settled))
-                                    : afterChaos(down, chaos))
+                                    ? afterEndMessage(down, chaos.plus(settled))
+                                    : afterChaosMessage(down, chaos))
                             + more);
         });
     }
 
     /// Returns the start of an outage, if it is fixed and its trace has not been cut off by then.
-    private Optional<Duration> begin(String path, Outage outage) {
+    private Optional<Duration> outageStart(String path, Outage outage) {
         return bindings.at(path + ".at", At.class)
                 .map(at -> at.value().time())
                 .or(() ->
@@ -139,7 +141,7 @@ final class TimeChecks extends ScenarioValidator {
     /// A periodic fault must fire at least once, and no repeating fault may fire too often.
     private void checkRepeats(Duration chaos) {
         for (var every : bindings.all(Every.class)) {
-            var window = window(every, chaos);
+            var window = injectionWindow(every, chaos);
             var period = every.value().period();
             if (period.compareTo(window) >= 0) {
                 problems.add(
@@ -147,16 +149,16 @@ final class TimeChecks extends ScenarioValidator {
                         "every %s never fires in a window of %s; the period must be shorter than the window"
                                 .formatted(Durations.print(period), Durations.print(window)));
             }
-            checkOften(every, window.toNanos() / (double) period.toNanos());
+            checkInjectionCount(every, window.toNanos() / (double) period.toNanos());
         }
         for (var renewal : bindings.all(Renewal.class)) {
             var cycle = renewal.value().between().mean() + renewal.value().repair().mean();
-            checkOften(renewal, window(renewal, chaos).toNanos() / cycle);
+            checkInjectionCount(renewal, injectionWindow(renewal, chaos).toNanos() / cycle);
         }
     }
 
     /// Returns the length of the window in which a repeating fault can be injected.
-    private Duration window(Binding<?> schedule, Duration chaos) {
+    private Duration injectionWindow(Binding<?> schedule, Duration chaos) {
         var path = schedule.path();
         return bindings.at(path.substring(0, path.lastIndexOf('.')) + ".within", Span.class)
                 .map(Binding::value)
@@ -168,38 +170,38 @@ final class TimeChecks extends ScenarioValidator {
                 .orElse(chaos);
     }
 
-    private void checkOften(Binding<?> schedule, double times) {
-        if (times > MOST_STRIKES) {
+    private void checkInjectionCount(Binding<?> schedule, double times) {
+        if (times > MAX_INJECTIONS) {
             problems.add(
                     schedule.place(),
                     String.format(
                             Locale.ROOT,
                             "this fault would be injected %.0f times; the limit is %d",
                             times,
-                            MOST_STRIKES));
+                            MAX_INJECTIONS));
         }
     }
 
     private void checkTime(Duration time, Duration end, Place place) {
         if (time.compareTo(end) > 0) {
-            problems.add(place, afterTheEnd(time, end));
+            problems.add(place, afterEndMessage(time, end));
         }
     }
 
-    private static String afterTheEnd(Duration time, Duration end) {
+    private static String afterEndMessage(Duration time, Duration end) {
         return "%s is after the end of the run at %s"
                 .formatted(Durations.print(time), Durations.print(end));
     }
 
     /// No fault may begin in the quiet or verify phase.
-    private void checkBegin(Duration begin, Duration chaos, Duration settled, Place place) {
+    private void checkFaultStart(Duration begin, Duration chaos, Duration settled, Place place) {
         boolean isLate = begin.compareTo(chaos) >= 0;
         if (isLate && settled.isPositive() && begin.compareTo(chaos.plus(settled)) <= 0) {
-            problems.add(place, afterChaos(begin, chaos));
+            problems.add(place, afterChaosMessage(begin, chaos));
         }
     }
 
-    private static String afterChaos(Duration begin, Duration chaos) {
+    private static String afterChaosMessage(Duration begin, Duration chaos) {
         return "a fault must begin before chaos ends at %s; got %s"
                 .formatted(Durations.print(chaos), Durations.print(begin));
     }

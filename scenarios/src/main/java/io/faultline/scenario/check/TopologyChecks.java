@@ -41,13 +41,13 @@ final class TopologyChecks extends ScenarioValidator {
         }
         for (var partition : bindings.all(PartitionId.class)) {
             if (partition.value().rank() >= partitions) {
-                unknown("shard", partition, range("P", partitions), List.of());
+                reportUnknown("shard", partition, formatNameRange("P", partitions), List.of());
             }
         }
     }
 
     private void checkNodes() {
-        var names = below("topology.names[");
+        var names = stringsUnder("topology.names[");
         if (!names.isEmpty()) {
             checkNodes(names.stream().map(Binding::value).toList());
             return;
@@ -73,7 +73,7 @@ final class TopologyChecks extends ScenarioValidator {
                         node.place(),
                         "the system has only %s".formatted(Quantity.count(nodes, "node")));
             } else if (!isHost) {
-                unknown("node", node, range("n", nodes) + ", " + COORDINATOR, near);
+                reportUnknown("node", node, formatNameRange("n", nodes) + ", " + COORDINATOR, near);
             }
         }
     }
@@ -84,7 +84,7 @@ final class TopologyChecks extends ScenarioValidator {
             if (!names.contains(node.value().name())
                     && !node.value().name().equals(COORDINATOR)
                     && !isAliasInClient(node)) {
-                unknown("node", node, listed(names), names);
+                reportUnknown("node", node, abbreviateList(names), names);
             }
         }
     }
@@ -108,7 +108,7 @@ final class TopologyChecks extends ScenarioValidator {
 
     private void checkRegions() {
         var regions = new ArrayList<String>();
-        for (var region : below("topology.regions[")) {
+        for (var region : stringsUnder("topology.regions[")) {
             if (regions.contains(region.value())) {
                 problems.add(region.place(), "region '" + region.value() + "' is listed twice");
             }
@@ -119,7 +119,7 @@ final class TopologyChecks extends ScenarioValidator {
         topology.ifPresent(this::checkCoordinator);
         topology.ifPresent(this::checkClients);
         var known = new LinkedHashSet<>(regions);
-        for (var region : below("topology.network.roundTrips")) {
+        for (var region : stringsUnder("topology.network.roundTrips")) {
             if (region.path().endsWith("#key")) {
                 checkRegion(region, known);
             }
@@ -140,7 +140,7 @@ final class TopologyChecks extends ScenarioValidator {
                             && name.path()
                                     .matches("(faults\\[|budget\\.).*\\." + what + "s\\[\\d+]");
             if (isOne && !known.contains(name.value())) {
-                unknown(what, name, listed(known), known);
+                reportUnknown(what, name, abbreviateList(known), known);
             }
         }
     }
@@ -157,10 +157,10 @@ final class TopologyChecks extends ScenarioValidator {
         bindings.at("topology.coordinator", String.class)
                 .filter(place -> !known.contains(place.value()))
                 .ifPresent(place ->
-                        unknown(
+                        reportUnknown(
                                 known.equals(regions) ? "region" : "region, zone or rack",
                                 place,
-                                listed(known),
+                                abbreviateList(known),
                                 known));
     }
 
@@ -174,21 +174,21 @@ final class TopologyChecks extends ScenarioValidator {
                                 nodes(topology, true))
                         .flatMap(List::stream)
                         .toList();
-        for (var place : below("workload.from[")) {
+        for (var place : stringsUnder("workload.from[")) {
             if (topology.nodeAt(place.value()).isEmpty()) {
-                unknown("region, zone, rack or node", place, listed(known), known);
+                reportUnknown("region, zone, rack or node", place, abbreviateList(known), known);
             }
         }
     }
 
     /// Abbreviates a long list to its first and last names.
-    private static String listed(List<String> names) {
+    private static String abbreviateList(List<String> names) {
         return names.size() > 20 ? names.getFirst() + " … " + names.getLast() : Names.listed(names);
     }
 
     private void checkRegion(Binding<String> region, Collection<String> regions) {
         if (!regions.contains(region.value())) {
-            unknown("region", region, Names.listed(new LinkedHashSet<>(regions)), regions);
+            reportUnknown("region", region, Names.listed(new LinkedHashSet<>(regions)), regions);
         }
     }
 

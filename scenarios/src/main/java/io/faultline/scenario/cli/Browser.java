@@ -18,15 +18,15 @@ interface Browser {
 
     /// Launches the operating system's default browser.
     ///
-    /// @param system the value of the `os.name` property
+    /// @param osName the value of the `os.name` property
     /// @param environment the environment variables, which show whether there is a desktop
-    record OfSystem(String system, Map<String, String> environment) implements Browser {
+    record OfSystem(String osName, Map<String, String> environment) implements Browser {
 
-        private static final int SECONDS = 2;
+        private static final int LAUNCH_WAIT_SECONDS = 2;
 
         /// The command that opens a page; empty if this system has no desktop.
         List<String> command(String page) {
-            var name = system.toLowerCase(Locale.ROOT);
+            var name = osName.toLowerCase(Locale.ROOT);
             if (name.contains("mac")) {
                 return List.of("open", page);
             }
@@ -51,7 +51,8 @@ interface Browser {
                                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                                 .start();
                 // Some launchers run as long as the browser; those that fail exit at once.
-                return !process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() == 0;
+                return !process.waitFor(LAUNCH_WAIT_SECONDS, TimeUnit.SECONDS)
+                        || process.exitValue() == 0;
             } catch (IOException _) {
                 return false; // There is no such program.
             } catch (InterruptedException _) {

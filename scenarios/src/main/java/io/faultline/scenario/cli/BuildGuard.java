@@ -16,15 +16,15 @@ final class BuildGuard {
 
     private final List<Scenario> scenarios;
     private final PrintWriter err;
-    private final BuildManifest atStart;
+    private final BuildManifest initialManifest;
 
     BuildGuard(List<Scenario> scenarios, PrintWriter err) {
         this.scenarios = List.copyOf(scenarios);
         this.err = err;
-        this.atStart = now();
+        this.initialManifest = currentManifest();
     }
 
-    private BuildManifest now() {
+    private BuildManifest currentManifest() {
         return BuildManifest.of(scenarios.stream());
     }
 
@@ -35,13 +35,13 @@ final class BuildGuard {
     /// Rejects the runs in a directory if they come from another build.
     void check(Path results) throws IOException {
         var stored = BuildManifest.in(results);
-        var changes = stored.flatMap(it -> it.changesIn(atStart));
+        var changes = stored.flatMap(it -> it.describeChanges(initialManifest));
         if (changes.isPresent()) {
             throw new UsageException(
                     "the runs in %s come from a different build: %s; restore that build, or start again with --out"
                             .formatted(results, changes.get()));
         }
-        if (stored.isEmpty() && !atStart.files().isEmpty()) {
+        if (stored.isEmpty() && !initialManifest.files().isEmpty()) {
             err.println(
                     "faultline: %s does not record the build of its runs; assuming the current build"
                             .formatted(results));
@@ -49,21 +49,21 @@ final class BuildGuard {
     }
 
     void store(Path results) throws IOException {
-        atStart.write(results);
+        initialManifest.write(results);
     }
 
     /// Whether nothing was rebuilt while the campaign ran. Otherwise this warns, and marks the runs
     /// so that they cannot be resumed or merged.
-    boolean hasLasted(Path results) throws IOException {
+    boolean verifyBuildUnchanged(Path results) throws IOException {
         BuildManifest atEnd;
         try {
-            atEnd = now();
+            atEnd = currentManifest();
         } catch (IllegalArgumentException | UncheckedIOException _) {
             atEnd = new BuildManifest(List.of()); // A jar is gone, or a source does not compile.
         }
-        var changes = atStart.changesIn(atEnd);
+        var changes = initialManifest.describeChanges(atEnd);
         if (changes.isPresent()) {
-            atStart.and(atEnd).write(results);
+            initialManifest.union(atEnd).write(results);
             err.println(
                     "faultline: these runs are inconclusive because they may come from different"
                             + " builds: while they ran, "

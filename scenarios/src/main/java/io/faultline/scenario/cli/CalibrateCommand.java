@@ -50,7 +50,7 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true)
 final class CalibrateCommand implements Callable<Integer> {
 
-    private static final int FEW = 20;
+    private static final int MAX_RUNS_PER_CANDIDATE = 20;
 
     @Mixin private ScenarioSource source;
 
@@ -136,16 +136,16 @@ final class CalibrateCommand implements Callable<Integer> {
         double[] times;
         double[] predicted;
         try {
-            times = times();
-            if (times.length < GoodnessOfFit.FEWEST) {
+            times = readMeasuredTimes();
+            if (times.length < GoodnessOfFit.MIN_SAMPLE_SIZE) {
                 throw new UsageException(
                         "%s has %s; a comparison of distributions needs at least %s"
                                 .formatted(
                                         measured,
                                         Quantity.count(times.length, "sample"),
-                                        GoodnessOfFit.FEWEST));
+                                        GoodnessOfFit.MIN_SAMPLE_SIZE));
             }
-            predicted = prediction.times(written.scenario(), runs);
+            predicted = prediction.latencyNanos(written.scenario(), runs);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);
         }
@@ -157,32 +157,34 @@ final class CalibrateCommand implements Callable<Integer> {
                                     written.scenario().name(), Quantity.count(runs, "run"), what));
             return Exit.NOTHING;
         }
-        if (predicted.length < GoodnessOfFit.FEWEST) {
+        if (predicted.length < GoodnessOfFit.MIN_SAMPLE_SIZE) {
             out.println(
                     "%s: %s produced only one %s sample, but a comparison needs %s; increase --runs"
                             .formatted(
                                     written.scenario().name(),
                                     Quantity.count(runs, "run"),
                                     what,
-                                    GoodnessOfFit.FEWEST));
+                                    GoodnessOfFit.MIN_SAMPLE_SIZE));
             return Exit.NOTHING;
         }
         var fit = new GoodnessOfFit(times, predicted);
         var explanations =
-                fit.isChance()
+                fit.isInsignificant()
                         ? List.<TimeoutSuggestion>of()
                         : TimeoutSuggestion.find(
                                 written,
                                 fit,
                                 sets -> source.read(source.source(), sets),
-                                scenario -> prediction.times(scenario, Math.min(FEW, runs)),
-                                scenario -> prediction.times(scenario, runs));
+                                scenario ->
+                                        prediction.latencyNanos(
+                                                scenario, Math.min(MAX_RUNS_PER_CANDIDATE, runs)),
+                                scenario -> prediction.latencyNanos(scenario, runs));
         var report = new FitReport(written.scenario().name(), what, fit, explanations);
         out.print(json ? report.json() : report.text());
         if (page != null) {
-            WholeFile.write(page, report.page(source.arguments()));
+            WholeFile.write(page, report.htmlReport(source.arguments()));
         }
-        return fit.isChance() ? Exit.OK : Exit.MISSED;
+        return fit.isInsignificant() ? Exit.OK : Exit.MISSED;
     }
 
     private int measureProcessorTime() throws IOException {
@@ -199,7 +201,7 @@ final class CalibrateCommand implements Callable<Integer> {
         if (emit != null) {
             WholeFile.check(emit);
         }
-        var run = Run.of(CpuCalibration.unloaded(scenario), "", Version.text());
+        var run = Run.of(CpuCalibration.measurementScenario(scenario), "", Version.text());
         var calibration = CpuCalibration.of(programs, run.remains().cpu());
         var out = spec.commandLine().getOut();
         if (calibration.costs().isEmpty() && !json) {
@@ -207,7 +209,7 @@ final class CalibrateCommand implements Callable<Integer> {
                     scenario.name()
                             + ": no program served five requests in a run without faults; "
                             + run.falseStart()
-                                    .map(StartupFailure::sentence)
+                                    .map(StartupFailure::description)
                                     .orElse("add a client, or lengthen phases.chaos"));
         } else {
             out.print(json ? calibration.json(scenario.name()) : calibration.text());
@@ -216,7 +218,7 @@ final class CalibrateCommand implements Callable<Integer> {
             var full = ScenarioWriter.write(source.read(source.source(), calibration.overrides()));
             WholeFile.write(
                     emit,
-                    ScenarioTextEditor.of(source.source(), calibration.overrides(), full)
+                    ScenarioTextEditor.withValues(source.source(), calibration.overrides(), full)
                             .orElse(full));
         }
         return calibration.costs().isEmpty() ? Exit.NOTHING : Exit.OK;
@@ -232,7 +234,7 @@ final class CalibrateCommand implements Callable<Integer> {
                 .orElse("detection.latency");
     }
 
-    private double[] times() {
+    private double[] readMeasuredTimes() {
         var problems = new Problems();
         var place = Place.whole("--measured");
         var err = spec.commandLine().getErr();
@@ -249,12 +251,12 @@ final class CalibrateCommand implements Callable<Integer> {
                     .times(place, measured, Optional.ofNullable(rows), options)
                     .orElseThrow(() -> new UsageException(problems.sorted().getFirst().message()));
         } catch (IllegalArgumentException e) {
-            throw new UsageException(asOptions(e.getMessage()));
+            throw new UsageException(toOptionSyntax(e.getMessage()));
         }
     }
 
     /// Rewrites an error message from scenario file syntax to this command's options.
-    private static String asOptions(String message) {
+    private static String toOptionSyntax(String message) {
         return message.replaceFirst(
                         "as in empirical\\(FILE,\\w+,column=(.*?)\\)", "as in --column '$1'")
                 .replaceFirst("write empirical\\(FILE,(\\w+)\\)", "pass --unit $1")

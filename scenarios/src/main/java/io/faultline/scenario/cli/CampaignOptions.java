@@ -44,8 +44,8 @@ final class CampaignOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    private BuildGuard build;
-    private volatile Ticker current;
+    private BuildGuard buildGuard;
+    private volatile Ticker currentTicker;
 
     /// Writes the result files of a campaign.
     @FunctionalInterface
@@ -66,14 +66,14 @@ final class CampaignOptions {
     }
 
     /// Records the current build of the user's code. Must be called before the campaign is opened.
-    void isOf(List<Scenario> scenarios) {
-        build = new BuildGuard(scenarios, spec.commandLine().getErr());
+    void recordBuild(List<Scenario> scenarios) {
+        buildGuard = new BuildGuard(scenarios, spec.commandLine().getErr());
     }
 
     /// Returns the results directory.
     ///
     /// @param scenario the name of the scenario
-    CampaignDirectory folder(CampaignDirectory.Kind kind, String scenario) {
+    CampaignDirectory resultsDirectory(CampaignDirectory.Kind kind, String scenario) {
         if (resume != null && out != null) {
             throw new UsageException(
                     "--out must not be combined with --resume, which already sets the output"
@@ -89,13 +89,13 @@ final class CampaignOptions {
     /// Starts or resumes the campaign's log.
     ///
     /// @param plan everything that the runs depend on, except their seeds
-    RunLog open(CampaignDirectory folder, String plan) throws IOException {
+    RunLog openLog(CampaignDirectory folder, String plan) throws IOException {
         try {
             if (resume != null) {
                 check(folder, plan);
             }
             var log = resume == null ? folder.begin(plan) : folder.resume(plan);
-            build.store(folder.path());
+            buildGuard.store(folder.path());
             return log;
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);
@@ -104,14 +104,14 @@ final class CampaignOptions {
 
     /// Checks that a directory's runs match this plan, version and build before they are reused.
     void check(CampaignDirectory folder, String plan) throws IOException {
-        if (CampaignDirectory.isOne(folder.path())) {
-            others.check(folder.path(), folder.madeBy(), build.hasPrograms());
+        if (CampaignDirectory.isCampaignDirectory(folder.path())) {
+            others.check(folder.path(), folder.versionStamp(), buildGuard.hasPrograms());
             try {
-                folder.check(plan);
+                folder.checkPlan(plan);
             } catch (IllegalArgumentException e) {
                 throw new UsageException(e);
             }
-            build.check(folder.path());
+            buildGuard.check(folder.path());
         }
     }
 
@@ -129,23 +129,23 @@ final class CampaignOptions {
             Writer results)
             throws IOException {
         var err = spec.commandLine().getErr();
-        try (var ticker = new Ticker(err, progress.gauge(), howFar, campaign::interrupt)) {
-            current = ticker;
+        try (var ticker = new Ticker(err, progress.progressStyle(), howFar, campaign::interrupt)) {
+            currentTicker = ticker;
             Optional<EngineLostException> lost;
             try (var _ =
                     new InterimReportWriter(
-                            folder.page(),
+                            folder.htmlReportFile(),
                             () -> draft.apply(howFar.get().words()),
-                            () -> ticker.remark("partial results: " + folder.page()))) {
-                lost = runs(campaign);
+                            () -> ticker.remark("partial results: " + folder.htmlReportFile()))) {
+                lost = executeRuns(campaign);
             }
             var written = results.write();
             Results.list(folder.path(), err);
             ticker.silence();
             spec.commandLine().getOut().print(written.text());
             spec.commandLine().getOut().flush();
-            progress.hint("results: " + folder.page());
-            boolean isOneBuild = build.hasLasted(folder.path());
+            progress.printHint("results: " + folder.htmlReportFile());
+            boolean isOneBuild = buildGuard.verifyBuildUnchanged(folder.path());
             if (ticker.isInterrupted() || lost.isPresent()) {
                 lost.filter(_ -> !ticker.isInterrupted())
                         .ifPresent(it -> err.println("faultline: " + it.getMessage()));
@@ -159,12 +159,12 @@ final class CampaignOptions {
     }
 
     /// Prints something while the campaign runs, without disturbing the progress bar.
-    void aside(Ticker.Saying saying) throws IOException {
-        current.aside(saying);
+    void printAboveProgress(Ticker.Saying saying) throws IOException {
+        currentTicker.aside(saying);
     }
 
     /// Executes the runs, and returns the exception if the engine was lost.
-    private static Optional<EngineLostException> runs(Campaign campaign) {
+    private static Optional<EngineLostException> executeRuns(Campaign campaign) {
         try {
             campaign.run();
             return Optional.empty();

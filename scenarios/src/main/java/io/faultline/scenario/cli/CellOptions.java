@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 /// hypercube or Morris sampling, and drops the cells that violate a constraint.
 final class CellOptions {
 
-    private static final int MOST_REASONS = 5;
-    private static final String AROUND = "=around";
-    private static final long MOST_CELLS = 100_000;
+    private static final int MAX_REASONS = 5;
+    private static final String AROUND_SUFFIX = "=around";
+    private static final long MAX_CELLS = 100_000;
 
     @Option(
             names = "--constraint",
@@ -66,10 +66,11 @@ final class CellOptions {
                         scenario.name(),
                         OwnCode.places(),
                         sampler.points(axes, scenario.seed()),
-                        wanted(source, scenario, text, axes),
-                        values -> cell(source, scenario, text, values),
+                        constraintFilter(source, scenario, text, axes),
+                        values -> parseCellScenario(source, scenario, text, values),
                         values -> "./faultline run " + source.arguments(values),
-                        UsageException.ifInvalid(() -> Seeds.from(scenario.seed(), repeat)));
+                        UsageException.wrapInvalidArgument(
+                                () -> Seeds.from(scenario.seed(), repeat)));
         if (plan.cells().isEmpty()) {
             throw new UsageException(
                     "no cells to run: the constraints exclude all " + plan.leftOut());
@@ -78,7 +79,7 @@ final class CellOptions {
     }
 
     /// Parses the scenario of a cell, which must keep the seed that all cells share.
-    private Scenario cell(
+    private Scenario parseCellScenario(
             ScenarioSource source, Scenario scenario, Source text, Map<String, String> values) {
         var cell = source.read(text, values);
         if (cell.seed() != scenario.seed()) {
@@ -90,7 +91,7 @@ final class CellOptions {
     }
 
     /// Explains why no cell can be run, listing each distinct reason once.
-    static String reasons(ParameterSweep.Plan plan) {
+    static String describeRejectedCells(ParameterSweep.Plan plan) {
         var cells = new LinkedHashMap<String, List<ParameterSweep.Cell>>();
         for (var cell : plan.cells()) {
             cells.computeIfAbsent(cell.skipped(), _ -> new ArrayList<>()).add(cell);
@@ -101,19 +102,19 @@ final class CellOptions {
         }
         var lines = new ArrayList<String>(List.of(none));
         cells.entrySet().stream()
-                .limit(MOST_REASONS)
+                .limit(MAX_REASONS)
                 .forEach(reason ->
                         lines.add(
                                 "  "
-                                        + reason.getValue().getFirst().words()
+                                        + reason.getValue().getFirst().label()
                                         + (reason.getValue().size() == 1
                                                 ? ""
                                                 : " and %s more"
                                                         .formatted(reason.getValue().size() - 1))
                                         + ": "
                                         + reason.getKey()));
-        if (cells.size() > MOST_REASONS) {
-            lines.add("  and " + (cells.size() - MOST_REASONS) + " more");
+        if (cells.size() > MAX_REASONS) {
+            lines.add("  and " + (cells.size() - MAX_REASONS) + " more");
         }
         return String.join("\n", lines);
     }
@@ -123,13 +124,13 @@ final class CellOptions {
     /// @param vary the arguments of `--vary`
     List<Axis> axes(ScenarioSource source, List<String> vary) {
         var written = source.written();
-        return UsageException.ifInvalid(() -> {
+        return UsageException.wrapInvalidArgument(() -> {
             var axes = vary.stream().flatMap(text -> axes(source, written, text)).toList();
             long paths =
                     axes.stream()
                             .map(axis ->
                                     written.systemSetting(axis.path())
-                                            .map(name -> PresetOverrides.AT + "." + name)
+                                            .map(name -> PresetOverrides.PRESET_PATH + "." + name)
                                             .orElse(axis.path()))
                             .distinct()
                             .count();
@@ -142,11 +143,11 @@ final class CellOptions {
     }
 
     private static Stream<Axis> axes(ScenarioSource source, ParsedScenario written, String text) {
-        return text.endsWith(AROUND)
+        return text.endsWith(AROUND_SUFFIX)
                 ? new SystemAxes(written)
-                                .around(
+                                .aroundCurrentValues(
                                         source.source(),
-                                        text.substring(0, text.length() - AROUND.length()))
+                                        text.substring(0, text.length() - AROUND_SUFFIX.length()))
                                 .stream()
                 : Stream.of(Axis.parse(text));
     }
@@ -158,21 +159,22 @@ final class CellOptions {
         long points = 1;
         for (var axis : axes) {
             points = sampler == Sampler.LHS ? axis.values().size() : points * axis.values().size();
-            if (points > MOST_CELLS) {
+            if (points > MAX_CELLS) {
                 throw new IllegalArgumentException(
                         "too many cells: the limit is %s; use --sampler lhs or morris to reduce their number"
-                                .formatted(Quantity.count(MOST_CELLS)));
+                                .formatted(Quantity.count(MAX_CELLS)));
             }
         }
     }
 
-    private Predicate<Map<String, String>> wanted(
+    private Predicate<Map<String, String>> constraintFilter(
             ScenarioSource source, Scenario scenario, Source text, List<Axis> axes) {
         var varied = axes.stream().map(Axis::path).toList();
         var wanted =
-                UsageException.ifInvalid(() -> Constraints.parse(constraints, scenario, varied));
+                UsageException.wrapInvalidArgument(
+                        () -> Constraints.parse(constraints, scenario, varied));
         return values ->
-                UsageException.ifInvalid(
+                UsageException.wrapInvalidArgument(
                         () -> wanted.hold(values, () -> source.read(text, values)));
     }
 }

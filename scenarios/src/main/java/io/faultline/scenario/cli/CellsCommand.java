@@ -48,15 +48,15 @@ abstract class CellsCommand implements Callable<Integer> {
     /// The command-specific parts of a campaign.
     ///
     /// @param planner chooses the runs
-    /// @param earlier the number of runs already in a resumed directory
+    /// @param resumedRuns the number of runs already in a resumed directory
     /// @param howFar converts a number of completed runs into progress
-    /// @param draft renders the interim HTML report
+    /// @param interimReport renders the interim HTML report
     /// @param results writes the final results
     record Work(
             Planner planner,
-            long earlier,
+            long resumedRuns,
             LongFunction<HowFar> howFar,
-            Unfinished draft,
+            Unfinished interimReport,
             Results results) {}
 
     /// Renders the interim HTML report of a running campaign.
@@ -64,7 +64,7 @@ abstract class CellsCommand implements Callable<Integer> {
     interface Unfinished {
         /// @param version the Faultline versions that executed the runs
         /// @param howFar the progress as text
-        String page(Campaign campaign, String version, String howFar);
+        String renderReport(Campaign campaign, String version, String howFar);
     }
 
     /// Writes the possibly partial results of a campaign.
@@ -79,7 +79,7 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// Returns the source text of the scenario.
-    final Source text() {
+    final Source sourceText() {
         return source.source();
     }
 
@@ -94,7 +94,7 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// Parses the scenario with overrides, keeping the source positions of its settings.
-    final ParsedScenario with(Map<String, String> values) {
+    final ParsedScenario parseWithOverrides(Map<String, String> values) {
         return source.written(source.source(), values);
     }
 
@@ -102,7 +102,7 @@ abstract class CellsCommand implements Callable<Integer> {
         return jobs.engine();
     }
 
-    final void remark(String text) {
+    final void printNote(String text) {
         spec.commandLine().getErr().println("faultline: " + text);
     }
 
@@ -110,7 +110,7 @@ abstract class CellsCommand implements Callable<Integer> {
     final Optional<ParameterSweep.Plan> cells(Scenario scenario, List<Axis> axes, int repeat) {
         var plan = cells.plan(source, scenario, axes, repeat);
         if (plan.size() == 0) {
-            remark(CellOptions.reasons(plan));
+            printNote(CellOptions.describeRejectedCells(plan));
             return Optional.empty();
         }
         return Optional.of(plan);
@@ -128,23 +128,24 @@ abstract class CellsCommand implements Callable<Integer> {
             SeedShardOptions shards,
             Function<RunLog, Work> work)
             throws IOException {
-        if (engines.areElsewhere()) {
-            return engines.runElsewhere();
+        if (engines.needsSparkSubmit()) {
+            return engines.runViaSparkSubmit();
         }
-        var folder = campaigns.folder(kind, scenario.name());
-        campaigns.isOf(scenario.system().code().isEmpty() ? List.of(scenario) : scenarios(plan));
+        var folder = campaigns.resultsDirectory(kind, scenario.name());
+        campaigns.recordBuild(
+                scenario.system().code().isEmpty() ? List.of(scenario) : scenarios(plan));
         var text = plan.text(Version.text());
         try (var engine = engines.engine(jobs, jobs.engine());
-                var log = shards.open(campaigns, folder, text)) {
+                var log = shards.openLog(campaigns, folder, text)) {
             var all = work.apply(log);
             var campaign = new Campaign(all.planner(), log, engine, Optional.empty());
-            var version = folder.madeBy().toString();
+            var version = folder.versionStamp().toString();
             return campaigns.run(
                     campaign,
                     folder,
                     progress,
-                    () -> all.howFar().apply(all.earlier() + campaign.made()),
-                    words -> all.draft().page(campaign, version, words),
+                    () -> all.howFar().apply(all.resumedRuns() + campaign.executedRuns()),
+                    words -> all.interimReport().renderReport(campaign, version, words),
                     () -> all.results().write(campaign, folder));
         }
     }
@@ -161,7 +162,7 @@ abstract class CellsCommand implements Callable<Integer> {
     /// Bundles the summary and the exit code.
     ///
     /// @param fault a problem with the runs themselves, whose exit code takes precedence
-    final CampaignOptions.Written written(
+    final CampaignOptions.Written commandOutput(
             Supplier<String> asJson, Supplier<String> asText, Optional<Fault> fault, int exitCode) {
         return new CampaignOptions.Written(
                 json ? asJson.get() : asText.get(),

@@ -171,6 +171,6 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void print(JsonObject found) {
-        spec.commandLine().getOut().print(found.text());
+        spec.commandLine().getOut().print(found.toIndentedJson());
     }
 }

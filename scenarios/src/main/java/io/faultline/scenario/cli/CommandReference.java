@@ -40,7 +40,7 @@ final class CommandReference {
         var spec = command.getCommandSpec();
         return new ReferenceSection(
                 spec.qualifiedName().replaceFirst("faultline ", ""),
-                text(spec.usageMessage().description()),
+                joinLines(spec.usageMessage().description()),
                 List.of("Argument", "Meaning"),
                 Stream.concat(
                                 spec.positionalParameters().stream(),
@@ -58,11 +58,11 @@ final class CommandReference {
                         ? option.longestName()
                                 + (option.arity().max() == 0 ? "" : "=" + option.paramLabel())
                         : argument.paramLabel();
-        return List.of("`" + name + "`", text(argument.description()));
+        return List.of("`" + name + "`", joinLines(argument.description()));
     }
 
     /// Joins the lines of a picocli description into one.
-    private static String text(String... lines) {
+    private static String joinLines(String... lines) {
         return Stream.of(lines)
                 .map(line -> line.replace("%n", " ").replace("%%", "%").strip())
                 .collect(Collectors.joining(" "))

@@ -21,7 +21,7 @@ import java.util.Optional;
 final class DebugOptions {
 
     private static final int DEFAULT_PORT = 5005;
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     @Option(
             names = "--debug",
@@ -79,11 +79,11 @@ final class DebugOptions {
             var run = Run.of(scenario, options, inspection);
             watch.silence();
             if (server.filter(it -> !it.hasStopped()).isPresent()) {
-                missed(run, "--at", stop(), err);
+                warnTimeNotReached(run, "--at", stopTime(), err);
             }
             times.stream()
                     .skip(inspection.dumps().size())
-                    .forEach(time -> missed(run, "--dump-at", time, err));
+                    .forEach(time -> warnTimeNotReached(run, "--dump-at", time, err));
             return new Replay(
                     run, inspection.dumps(), server.filter(DebugServer::wasTerminated).isPresent());
         } finally {
@@ -100,10 +100,10 @@ final class DebugOptions {
         if (!debug && port != null) {
             throw new UsageException("--debug-port must be used with --debug");
         }
-        if (port != null && (port < 0 || port > LAST_PORT)) {
+        if (port != null && (port < 0 || port > MAX_PORT)) {
             throw new UsageException("--debug-port must be between 0 and 65535; got " + port);
         }
-        if ((debug || hasDumps()) && !Inspection.isPossible(scenario)) {
+        if ((debug || hasDumps()) && !Inspection.isInspectable(scenario)) {
             throw new UsageException(
                     "%s requires programs, but %s is a model and has no threads; use --from, --to and --step to follow its events"
                             .formatted(debug ? "--debug" : "--dump-at", scenario.name()));
@@ -113,7 +113,7 @@ final class DebugOptions {
                     "--debug requires the module jdk.jdwp.agent, which this Java runtime lacks; set"
                             + " FAULTLINE_JAVA_HOME to a full JDK");
         }
-        checkTime("--at", stop(), scenario);
+        checkTime("--at", stopTime(), scenario);
         dumpsAt.forEach(time -> checkTime("--dump-at", SimTime.of(time), scenario));
     }
 
@@ -126,7 +126,7 @@ final class DebugOptions {
         }
     }
 
-    private SimTime stop() {
+    private SimTime stopTime() {
         return at == null ? SimTime.ZERO : SimTime.of(at);
     }
 
@@ -135,12 +135,12 @@ final class DebugOptions {
         try {
             return new DebugServer(
                     chosen,
-                    stop(),
+                    stopTime(),
                     address -> {
                         watch.silence();
                         err.println(
                                 "stopped at %s; waiting for a debugger on %s"
-                                        .formatted(stop(), address));
+                                        .formatted(stopTime(), address));
                         err.println("attach your IDE to this address, or: jdb -attach " + address);
                     });
         } catch (IOException e) {
@@ -150,7 +150,7 @@ final class DebugOptions {
         }
     }
 
-    private static void missed(Run run, String option, SimTime time, PrintWriter err) {
+    private static void warnTimeNotReached(Run run, String option, SimTime time, PrintWriter err) {
         err.println(
                 "faultline: the run ended at %s, before it reached %s %s"
                         .formatted(run.result().outcome().clock(), option, time));

@@ -45,14 +45,16 @@ final class DoctorCommand implements Callable<Integer> {
         out.println("suspension   " + new Simulation(0).suspensionMechanism().sentence());
         out.println(
                 "supervisor   "
-                        + Supervisor.obstacle()
+                        + Supervisor.unsupportedReason()
                                 .map(why -> "unavailable: " + why)
                                 .orElse(
                                         "available: ptrace and seccomp work, and address"
                                                 + " randomisation can be switched off"
                                                 + (Abi.ARCHITECTURE.isExperimental()
                                                         ? "; experimental on "
-                                                                + Abi.ARCHITECTURE.names().display()
+                                                                + Abi.ARCHITECTURE
+                                                                        .names()
+                                                                        .displayName()
                                                         : "")));
         for (var service : ServiceKind.values()) {
             service.nativeServer()

@@ -63,14 +63,15 @@ final class EngineOptions {
     }
 
     /// Whether the command must be relaunched through `spark-submit` to get Spark's classes.
-    boolean areElsewhere() {
-        return engine.equals(SparkSubmit.ENGINE) && (provider().isEmpty() || !SparkSubmit.isOver());
+    boolean needsSparkSubmit() {
+        return engine.equals(SparkSubmit.ENGINE)
+                && (provider().isEmpty() || !SparkSubmit.isRelaunched());
     }
 
     /// Relaunches this command through `spark-submit`.
     ///
     /// @return its exit code
-    int runElsewhere() throws IOException {
+    int runViaSparkSubmit() throws IOException {
         var arguments = spec.root().commandLine().getParseResult().originalArgs();
         try {
             return new SparkSubmit(Optional.ofNullable(master)).run(arguments);

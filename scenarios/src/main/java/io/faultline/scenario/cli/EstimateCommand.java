@@ -110,7 +110,7 @@ final class EstimateCommand implements Callable<Integer> {
                     .getErr()
                     .println(
                             "continue with --resume "
-                                    + ShellWords.quoted(folder(scenario).toString()));
+                                    + ShellWords.quoted(resultsDirectory(scenario).toString()));
             return Exit.INTERRUPTED;
         }
         var out = spec.commandLine().getOut();
@@ -120,7 +120,7 @@ final class EstimateCommand implements Callable<Integer> {
             print(scenario, found, out);
         }
         out.flush();
-        progress.hint("results: " + file(scenario));
+        progress.printHint("results: " + file(scenario));
         return found.probability() > 0 ? Exit.OK : Exit.NOTHING;
     }
 
@@ -136,10 +136,10 @@ final class EstimateCommand implements Callable<Integer> {
         }
         try {
             var peril = RareEvent.of(event, scenario);
-            try (var made = earlier(scenario, peril)) {
+            try (var made = openLog(scenario, peril)) {
                 var found = estimate(scenario, peril, made);
                 write(page(scenario, Optional.of(found), true), scenario);
-                made.complete();
+                made.markComplete();
                 return found;
             }
         } catch (IllegalArgumentException e) {
@@ -152,7 +152,7 @@ final class EstimateCommand implements Callable<Integer> {
     }
 
     private Path file(Scenario scenario) {
-        return folder(scenario).resolve(EstimatePage.NAME);
+        return resultsDirectory(scenario).resolve(EstimatePage.NAME);
     }
 
     private void write(EstimatePage page, Scenario scenario) throws IOException {
@@ -168,18 +168,19 @@ final class EstimateCommand implements Callable<Integer> {
         return new EstimatePage(scenario.name(), found, isComplete, command, Version.text());
     }
 
-    private Path folder(Scenario scenario) {
+    private Path resultsDirectory(Scenario scenario) {
         return Optional.ofNullable(resume)
                 .or(() -> Optional.ofNullable(out))
                 .orElseGet(() -> Results.folder(scenario.name(), "estimate"));
     }
 
-    private SplittingLog earlier(Scenario scenario, RareEvent peril) throws IOException {
+    private SplittingLog openLog(Scenario scenario, RareEvent peril) throws IOException {
         int split = plain ? 0 : runs;
         if (resume == null) {
-            return SplittingLog.begin(folder(scenario), scenario, peril, split, Version.text());
+            return SplittingLog.begin(
+                    resultsDirectory(scenario), scenario, peril, split, Version.text());
         }
-        others.check(resume, SplittingLog.madeBy(resume), false);
+        others.check(resume, SplittingLog.readVersionStamp(resume), false);
         return SplittingLog.resume(resume, scenario, peril, split, Version.text());
     }
 
@@ -194,15 +195,15 @@ final class EstimateCommand implements Callable<Integer> {
                         throw new CancellationException();
                     }
                 };
-        long all = (long) runs * repeat * (plain ? 1 : peril.steps());
+        long all = (long) runs * repeat * (plain ? 1 : peril.levels());
         try (var ticker =
                 new Ticker(
                         spec.commandLine().getErr(),
-                        progress.gauge(),
-                        () -> howFar(made.get(), all),
+                        progress.progressStyle(),
+                        () -> progress(made.get(), all),
                         () -> interrupted.set(true))) {
             return estimate(
-                    scenario, peril, log, count, () -> howFar(made.get(), all).words(), ticker);
+                    scenario, peril, log, count, () -> progress(made.get(), all).words(), ticker);
         }
     }
 
@@ -216,16 +217,16 @@ final class EstimateCommand implements Callable<Integer> {
             Ticker ticker)
             throws IOException {
         Supplier<EstimatePage> soFar =
-                () -> page(scenario, RareEventEstimate.soFar(peril, log, plain), false);
+                () -> page(scenario, RareEventEstimate.partialEstimate(peril, log, plain), false);
         try (var _ =
                 new InterimReportWriter(
                         file(scenario),
                         () -> soFar.get().html(Optional.of(howFar.get())),
                         () -> ticker.remark("partial results: " + file(scenario)))) {
             return plain
-                    ? RareEventEstimate.plain(
+                    ? RareEventEstimate.byMonteCarlo(
                             scenario, peril, runs * repeat, Optional.of(log), count)
-                    : RareEventEstimate.splitting(
+                    : RareEventEstimate.bySplitting(
                             scenario, peril, runs, repeat, Optional.of(log), count);
         } catch (CancellationException e) {
             write(soFar.get(), scenario);
@@ -233,7 +234,7 @@ final class EstimateCommand implements Callable<Integer> {
         }
     }
 
-    private static HowFar howFar(long made, long of) {
+    private static HowFar progress(long made, long of) {
         return HowFar.of(
                 made,
                 of,
@@ -245,7 +246,7 @@ final class EstimateCommand implements Callable<Integer> {
         var made = Quantity.count(found.runs(), "run");
         if (found.probability() == 0) {
             out.println(
-                    scenario.name() + ": " + found.peril().name() + " did not occur in " + made);
+                    scenario.name() + ": " + found.event().name() + " did not occur in " + made);
             found.interval()
                     .ifPresent(interval ->
                             out.println(
@@ -256,7 +257,7 @@ final class EstimateCommand implements Callable<Integer> {
                     "%s: %s in %s of runs"
                             .formatted(
                                     scenario.name(),
-                                    found.peril().name(),
+                                    found.event().name(),
                                     Quantity.share(found.probability())));
             out.println(
                     found.interval()
@@ -265,27 +266,27 @@ final class EstimateCommand implements Callable<Integer> {
                                     "    %s to %s (95 %% confidence)"
                                             .formatted(ends.getFirst(), ends.getLast()))
                             .orElse("    a confidence interval needs --repeat 2 or more"));
-            found.worth()
-                    .filter(_ -> !found.isPlain())
+            found.equivalentRuns()
+                    .filter(_ -> !found.isPlainMonteCarlo())
                     .ifPresent(worth ->
                             out.println(
                                     "    %s are as precise as %s independent runs"
                                             .formatted(made, Quantity.count(worth))));
         }
-        for (int i = 0; i < found.steps().size() && !found.isPlain(); i++) {
-            var step = found.steps().get(i);
+        for (int i = 0; i < found.levels().size() && !found.isPlainMonteCarlo(); i++) {
+            var step = found.levels().get(i);
             out.println(
                     "      %-12s reached by %s of %s"
                             .formatted(
-                                    found.peril().step(i + 1),
+                                    found.event().levelLabel(i + 1),
                                     Quantity.count(step.reached()),
                                     Quantity.count(step.runs(), "run")));
         }
         boolean isCertain = found.probability() == 0 || found.probability() == 1;
-        if (isCertain && RareEventEstimate.isOneRun(scenario)) {
+        if (isCertain && RareEventEstimate.isSeedIndependent(scenario)) {
             out.println(
                     "    %s runs with other seeds were identical to the nanosecond: the scenario does not depend on the seed"
-                            .formatted(RareEventEstimate.FEW));
+                            .formatted(RareEventEstimate.RANDOMNESS_PROBE_SEEDS));
         } else if (found.probability() == 0) {
             out.println("    increase --runs to keep looking");
         }
@@ -294,19 +295,19 @@ final class EstimateCommand implements Callable<Integer> {
     private static String json(Scenario scenario, RareEventEstimate found) {
         return new JsonObject()
                 .with("scenario", scenario.name())
-                .with("event", found.peril().name())
+                .with("event", found.event().name())
                 .with("probability", found.probability())
                 .with("atLeast", found.interval().map(Confidence::low))
                 .with("atMost", found.interval().map(Confidence::high))
                 .with("runs", found.runs())
-                .with("worth", found.worth())
+                .with("worth", found.equivalentRuns())
                 .with(
                         "steps",
-                        found.steps().stream()
+                        found.levels().stream()
                                 .map(step ->
                                         new JsonObject()
                                                 .with("runs", step.runs())
                                                 .with("reached", step.reached())))
-                .text();
+                .toIndentedJson();
     }
 }

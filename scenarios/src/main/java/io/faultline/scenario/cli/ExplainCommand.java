@@ -171,7 +171,7 @@ final class ExplainCommand implements Callable<Integer> {
         if (meant.fingerprint().isEmpty() || meant.isRebuilt()) {
             return Optional.empty();
         }
-        return ProgramExplanation.storedIn(
+        return ProgramExplanation.readFrom(
                 meant.before().orElseThrow().scenario().resolveSibling("result.json"));
     }
 
@@ -186,8 +186,8 @@ final class ExplainCommand implements Callable<Integer> {
                 WholeFile.write(results.resolve("explain.html"), explanation.html(meant.command()));
         Files.deleteIfExists(results.resolve("cascade.dot")); // of an earlier explanation
         Results.list(results, spec.commandLine().getErr());
-        print(json ? data : Launcher.reproducing(Path.of(""), text), page);
-        progress.hint(
+        print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), text), page);
+        progress.printHint(
                 "To find which faults are necessary, add --counterfactual; it reruns the"
                         + " programs.");
         return Exit.OK;
@@ -217,7 +217,7 @@ final class ExplainCommand implements Callable<Integer> {
         try (var ticker =
                 new Ticker(
                         spec.commandLine().getErr(),
-                        progress.gauge(),
+                        progress.progressStyle(),
                         () -> progress(trials.runs() + asked.get()),
                         engine::interrupt)) {
             var explanation =
@@ -235,7 +235,11 @@ final class ExplainCommand implements Callable<Integer> {
             var page = write(report, results(meant));
             Results.list(results(meant), spec.commandLine().getErr());
             ticker.silence();
-            print(json ? report.json() : Launcher.reproducing(Path.of(""), report.text()), page);
+            print(
+                    json
+                            ? report.json()
+                            : Launcher.rewriteReproduceLines(Path.of(""), report.text()),
+                    page);
             return ticker.isInterrupted() ? Exit.INTERRUPTED : Exit.OK;
         }
     }
@@ -293,6 +297,6 @@ final class ExplainCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         out.print(text);
         out.flush();
-        progress.hint("results: " + page);
+        progress.printHint("results: " + page);
     }
 }

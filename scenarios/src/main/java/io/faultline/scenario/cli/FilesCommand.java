@@ -82,7 +82,7 @@ final class FilesCommand implements Callable<Integer> {
         var to = directory == null ? defaultDirectory(meant.scenario()) : directory;
         Results.prepare(to);
         if (directory == null) {
-            FileTree.empty(to);
+            FileTree.createOrClear(to);
         }
         // The copy is visible only once the replay is known to be the recorded run.
         var part = to.resolve(UUID.randomUUID() + ".part");
@@ -90,7 +90,7 @@ final class FilesCommand implements Callable<Integer> {
             return copy(meant, part, to);
         } finally {
             if (Files.exists(part)) {
-                FileTree.empty(part);
+                FileTree.createOrClear(part);
                 Files.delete(part);
             }
         }
@@ -119,7 +119,7 @@ final class FilesCommand implements Callable<Integer> {
         if (!hosts.contains(host)) {
             throw new UsageException(
                     "no program runs on a host '%s'%s"
-                            .formatted(Printable.of(host), Names.known(host, hosts)));
+                            .formatted(Printable.sanitize(host), Names.known(host, hosts)));
         }
         var end = scenario.latestEnd();
         if (at != null && SimTime.of(at).isAfter(end)) {
@@ -142,7 +142,8 @@ final class FilesCommand implements Callable<Integer> {
                         ? FileCopy.aroundCrash(host, crash, part)
                         : FileCopy.atTime(host, SimTime.of(at), part);
         Run run;
-        try (var watch = new Watch(meant.scenario().phases().end(), err, progress.gauge())) {
+        try (var watch =
+                new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
             var options = new Run.Options(meant.command(), Version.text()).watchedBy(watch);
             run = Run.of(meant.scenario(), options, new Inspection(request));
             watch.silence();

@@ -11,19 +11,21 @@ import java.util.Optional;
 
 /// A project without a Maven or Gradle build, and the advice to give if `init` cannot start it.
 ///
-/// @param sign the file by which it was recognised
-/// @param command an example of the command that starts such a project
-record ForeignProject(Path sign, String command) {
+/// @param markerFile the file by which it was recognised
+/// @param exampleCommand an example of the command that starts such a project
+record ForeignProject(Path markerFile, String exampleCommand) {
 
-    private static final String ANY = "[./server]";
-    private static final String NODE = "[npm, start]";
-    private static final String PYTHON = "[python3, app.py]";
+    private static final String GENERIC_COMMAND = "[./server]";
+    private static final String NODE_COMMAND = "[npm, start]";
+    private static final String PYTHON_COMMAND = "[python3, app.py]";
 
     /// The ends of the names of files that show a project, the most telling first.
-    private static final List<Map.Entry<List<String>, String>> SIGNS =
+    private static final List<Map.Entry<List<String>, String>> MARKER_SUFFIXES =
             List.of(
-                    Map.entry(List.of("package.json"), NODE),
-                    Map.entry(List.of("pyproject.toml", "requirements.txt", "Pipfile"), PYTHON),
+                    Map.entry(List.of("package.json"), NODE_COMMAND),
+                    Map.entry(
+                            List.of("pyproject.toml", "requirements.txt", "Pipfile"),
+                            PYTHON_COMMAND),
                     Map.entry(List.of("composer.json"), "[php, -S, \"0.0.0.0:8080\"]"),
                     Map.entry(List.of("Gemfile"), "[bundle, exec, puma]"),
                     Map.entry(
@@ -37,9 +39,9 @@ record ForeignProject(Path sign, String command) {
                                     "CMakeLists.txt",
                                     ".csproj",
                                     ".sln"),
-                            ANY),
+                            GENERIC_COMMAND),
                     Map.entry(List.of(".js", ".mjs", ".ts"), "[node, server.js]"),
-                    Map.entry(List.of(".py"), PYTHON),
+                    Map.entry(List.of(".py"), PYTHON_COMMAND),
                     Map.entry(
                             List.of(
                                     ".go",
@@ -51,7 +53,7 @@ record ForeignProject(Path sign, String command) {
                                     "compose.yaml",
                                     "compose.yml",
                                     "Dockerfile"),
-                            ANY));
+                            GENERIC_COMMAND));
 
     /// The project in a directory; empty if there is no sign of one.
     static Optional<ForeignProject> in(Path directory) {
@@ -61,7 +63,7 @@ record ForeignProject(Path sign, String command) {
         } catch (IOException _) {
             return Optional.empty(); // The directory of the new file need not exist yet.
         }
-        return SIGNS.stream()
+        return MARKER_SUFFIXES.stream()
                 .flatMap(sign ->
                         files.stream()
                                 .filter(file ->
@@ -91,6 +93,6 @@ record ForeignProject(Path sign, String command) {
 
         To model a system instead, add --like or --shards.
         """
-                .formatted(Printable.of(sign.getFileName().toString()), command);
+                .formatted(Printable.sanitize(markerFile.getFileName().toString()), exampleCommand);
     }
 }

@@ -21,15 +21,15 @@ final class FormerTopics {
                     Map.entry("stepstake", "stepTime"),
                     Map.entry("programs.stepstake", "programs.stepTime"));
 
-    private static final String OBSERVATIONS = "observations of ";
+    private static final String OBSERVATIONS_PREFIX = "observations of ";
 
     private FormerTopics() {}
 
     /// The current name of a topic, if it was renamed.
     static Optional<String> currentName(String topic) {
         var name = topic.toLowerCase(Locale.ROOT);
-        if (name.startsWith(OBSERVATIONS) && name.endsWith("s")) {
-            var subject = name.substring(OBSERVATIONS.length(), name.length() - 1);
+        if (name.startsWith(OBSERVATIONS_PREFIX) && name.endsWith("s")) {
+            var subject = name.substring(OBSERVATIONS_PREFIX.length(), name.length() - 1);
             return Optional.of(subject + " observations");
         }
         return Optional.ofNullable(RENAMED.get(name));

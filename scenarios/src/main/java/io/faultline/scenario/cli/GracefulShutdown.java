@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 /// delays the exit until the command has cleaned up and closed this object, or a timeout expires.
 final class GracefulShutdown implements AutoCloseable {
 
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch commandFinished = new CountDownLatch(1);
     private final Thread interrupter;
-    private volatile boolean hasCome;
+    private volatile boolean isShuttingDown;
 
     /// Registers the hook.
     ///
@@ -20,10 +20,10 @@ final class GracefulShutdown implements AutoCloseable {
         interrupter =
                 Thread.ofPlatform()
                         .unstarted(() -> {
-                            hasCome = true;
+                            isShuttingDown = true;
                             told.run();
                             try {
-                                isOverWithin(patience);
+                                awaitCommandEnd(patience);
                             } catch (InterruptedException _) {
                                 Thread.currentThread().interrupt();
                             }
@@ -32,20 +32,20 @@ final class GracefulShutdown implements AutoCloseable {
     }
 
     /// Whether the JVM has begun to shut down.
-    boolean hasCome() {
-        return hasCome;
+    boolean isShuttingDown() {
+        return isShuttingDown;
     }
 
     /// Waits up to the given time for the command to finish.
-    boolean isOverWithin(Duration time) throws InterruptedException {
-        return over.await(time.toNanos(), TimeUnit.NANOSECONDS);
+    boolean awaitCommandEnd(Duration time) throws InterruptedException {
+        return commandFinished.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /// Signals that cleanup is complete. During a shutdown, the JVM may exit right after this.
     @Override
     public void close() {
-        over.countDown();
-        if (!hasCome) {
+        commandFinished.countDown();
+        if (!isShuttingDown) {
             Runtime.getRuntime().removeShutdownHook(interrupter);
         }
     }

@@ -34,11 +34,11 @@ import java.util.stream.Stream;
 final class HelpCommand implements Callable<Integer> {
 
     private static final int WIDTH = 80;
-    private static final int NAMES = 26;
+    private static final int NAME_COLUMN_WIDTH = 26;
     private static final int MAX_RELATED = 8;
 
     /// Pages of which nothing is found by its name alone, since commands show it.
-    private static final Set<String> LISTS = Set.of("commands", "scenarios");
+    private static final Set<String> LISTING_PAGES = Set.of("commands", "scenarios");
 
     @Parameters(
             arity = "0..*",
@@ -64,7 +64,7 @@ final class HelpCommand implements Callable<Integer> {
                             "",
                             List.of("Topic", "About"),
                             ReferencePages.all().stream()
-                                    .map(page -> List.of(page.name(), page.about()))
+                                    .map(page -> List.of(page.name(), page.description()))
                                     .toList()));
             return Exit.OK;
         }
@@ -74,20 +74,20 @@ final class HelpCommand implements Callable<Integer> {
         var found = new ArrayList<>(find(name));
         FormerTopics.currentName(name).map(HelpCommand::find).ifPresent(found::addAll);
         if (command.isEmpty() && found.isEmpty()) {
-            throw new UsageException(unknown(name, commands));
+            throw new UsageException(unknownTopicMessage(name, commands));
         }
         if (command.isPresent() && !found.isEmpty()) {
             out.println();
         }
         found.forEach(this::print);
         if (command.isEmpty() && page(name).isEmpty()) {
-            list("Related topics", related(FormerTopics.currentName(name).orElse(name)));
-            list("Scenarios that show such a failure", Catalogue.load().demonstrating(name));
+            printList("Related topics", relatedTopics(FormerTopics.currentName(name).orElse(name)));
+            printList("Scenarios that show such a failure", Catalogue.load().demonstrating(name));
         }
         return Exit.OK;
     }
 
-    private void list(String title, List<String> items) {
+    private void printList(String title, List<String> items) {
         if (!items.isEmpty()) {
             spec.commandLine().getOut().println(title + ":");
             items.forEach(item -> spec.commandLine().getOut().println("  " + item));
@@ -96,7 +96,7 @@ final class HelpCommand implements Callable<Integer> {
 
     /// The other entries that have a word in their names, then those that have it in their
     /// descriptions.
-    private static List<String> related(String word) {
+    private static List<String> relatedTopics(String word) {
         var named = new ArrayList<String>();
         var described = new ArrayList<String>();
         for (var section : sections().toList()) {
@@ -110,7 +110,7 @@ final class HelpCommand implements Callable<Integer> {
         }
         named.addAll(described);
         return named.stream()
-                .filter(it -> !isCalled(it, word))
+                .filter(it -> !pathEndsWith(it, word))
                 .distinct()
                 .limit(MAX_RELATED)
                 .toList();
@@ -119,7 +119,7 @@ final class HelpCommand implements Callable<Integer> {
     /// The sections whose entries can be looked up by name.
     private static Stream<ReferenceSection> sections() {
         return ReferencePages.all().stream()
-                .filter(page -> !LISTS.contains(page.name()))
+                .filter(page -> !LISTING_PAGES.contains(page.name()))
                 .flatMap(page -> page.sections().stream());
     }
 
@@ -136,7 +136,8 @@ final class HelpCommand implements Callable<Integer> {
     private static List<ReferenceSection> find(String name) {
         return page(name)
                 .map(ReferencePage::sections)
-                .orElseGet(() -> sections().flatMap(section -> part(section, name)).toList());
+                .orElseGet(
+                        () -> sections().flatMap(section -> matchingParts(section, name)).toList());
     }
 
     private static Optional<ReferencePage> page(String name) {
@@ -145,22 +146,24 @@ final class HelpCommand implements Callable<Integer> {
                 .findFirst();
     }
 
-    private static Stream<ReferenceSection> part(ReferenceSection section, String name) {
+    private static Stream<ReferenceSection> matchingParts(ReferenceSection section, String name) {
         if (section.title().equalsIgnoreCase(name)) {
             return Stream.of(section);
         }
         var rows =
-                section.rows().stream().filter(row -> isCalled(path(section, row), name)).toList();
-        return rows.isEmpty() ? Stream.empty() : Stream.of(section.with(rows));
+                section.rows().stream()
+                        .filter(row -> pathEndsWith(path(section, row), name))
+                        .toList();
+        return rows.isEmpty() ? Stream.empty() : Stream.of(section.withRows(rows));
     }
 
     /// Whether a path ends as was asked for.
-    private static boolean isCalled(String path, String asked) {
+    private static boolean pathEndsWith(String path, String asked) {
         return ("." + path).toLowerCase(Locale.ROOT).endsWith("." + asked.toLowerCase(Locale.ROOT));
     }
 
-    private static String unknown(String name, CommandLine commands) {
-        var related = related(name);
+    private static String unknownTopicMessage(String name, CommandLine commands) {
+        var related = relatedTopics(name);
         if (!related.isEmpty()) {
             return "no help for '%s'; related topics: %s".formatted(name, Names.listed(related));
         }
@@ -169,7 +172,7 @@ final class HelpCommand implements Callable<Integer> {
         int parts = name.split("\\.", -1).length;
         for (var section : sections().toList()) {
             known.add(section.title());
-            section.rows().forEach(row -> known.add(end(path(section, row), parts)));
+            section.rows().forEach(row -> known.add(pathSuffix(path(section, row), parts)));
         }
         return "no help for '%s'%s".formatted(name, Names.hint(name, known));
     }
@@ -179,7 +182,7 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     /// So many of the last parts of a path.
-    private static String end(String path, int parts) {
+    private static String pathSuffix(String path, int parts) {
         var all = List.of(path.split("\\."));
         return String.join(".", all.subList(Math.max(0, all.size() - parts), all.size()));
     }
@@ -194,11 +197,11 @@ final class HelpCommand implements Callable<Integer> {
         var table =
                 TextTable.forColumns(
                         colours,
-                        new Column(NAMES, 2, Overflow.SPAN),
-                        new Column(WIDTH - NAMES, 2, Overflow.WRAP));
+                        new Column(NAME_COLUMN_WIDTH, 2, Overflow.SPAN),
+                        new Column(WIDTH - NAME_COLUMN_WIDTH, 2, Overflow.WRAP));
         for (var row : section.rows()) {
-            var lines = new ArrayList<>(plain(row.getLast()).lines().toList());
-            facts(section.columns(), row).ifPresent(lines::add);
+            var lines = new ArrayList<>(stripMarkdown(row.getLast()).lines().toList());
+            formatAttributes(section.columns(), row).ifPresent(lines::add);
             table.addRowValues(name(row), lines.isEmpty() ? "" : lines.getFirst());
             lines.stream().skip(1).forEach(line -> table.addRowValues("", line));
         }
@@ -209,16 +212,17 @@ final class HelpCommand implements Callable<Integer> {
         var table =
                 TextTable.forColumns(
                         spec.commandLine().getColorScheme(), new Column(WIDTH, 0, Overflow.WRAP));
-        table.addRowValues(plain(text));
+        table.addRowValues(stripMarkdown(text));
         out.print(table);
     }
 
     /// What stands between a name and its meaning: `type: duration; default: 1s`.
-    private static Optional<String> facts(List<String> columns, List<String> row) {
+    private static Optional<String> formatAttributes(List<String> columns, List<String> row) {
         var facts = new ArrayList<String>();
         for (int i = 1; i < row.size() - 1; i++) {
             if (!row.get(i).isEmpty()) {
-                facts.add(columns.get(i).toLowerCase(Locale.ROOT) + ": " + plain(row.get(i)));
+                facts.add(
+                        columns.get(i).toLowerCase(Locale.ROOT) + ": " + stripMarkdown(row.get(i)));
             }
         }
         return facts.isEmpty()
@@ -227,11 +231,11 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     private static String name(List<String> row) {
-        return plain(row.getFirst()).replace("'", "");
+        return stripMarkdown(row.getFirst()).replace("'", "");
     }
 
     /// A text without the signs of Markdown.
-    private static String plain(String text) {
+    private static String stripMarkdown(String text) {
         return text.replaceAll("\\[([^\\]]*)\\]\\([^)]*\\)", "$1").replace('`', '\'');
     }
 }

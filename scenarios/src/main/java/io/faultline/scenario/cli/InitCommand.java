@@ -41,12 +41,12 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true)
 final class InitCommand implements Callable<Integer> {
 
-    private static final int SHARDS = 30;
-    private static final int MACHINES = 10;
+    private static final int DEFAULT_SHARDS = 30;
+    private static final int DEFAULT_MACHINES = 10;
     private static final int SEEDS = 100;
     private static final int PROJECT_SEEDS = 20;
 
-    private final Optional<BufferedReader> answers;
+    private final Optional<BufferedReader> promptInput;
 
     @Parameters(
             arity = "0..1",
@@ -113,9 +113,9 @@ final class InitCommand implements Callable<Integer> {
                         .map(console -> new BufferedReader(console.reader())));
     }
 
-    /// @param answers the user's terminal input; empty if there is no terminal
-    InitCommand(Optional<BufferedReader> answers) {
-        this.answers = answers;
+    /// @param promptInput the user's terminal input; empty if there is no terminal
+    InitCommand(Optional<BufferedReader> promptInput) {
+        this.promptInput = promptInput;
     }
 
     @Override
@@ -123,34 +123,37 @@ final class InitCommand implements Callable<Integer> {
         boolean isModel = like != null || shards != null || machines != null || zones != null;
         if (!program && !isModel) {
             var scenario = file == null ? Path.of("faultline.yaml") : file;
-            var project = ProjectInitializer.around(scenario);
+            var project = ProjectInitializer.findEnclosingProject(scenario);
             if (project.isPresent()) {
-                return switch (project.get().write(unused(scenario), spec.commandLine())) {
+                return switch (project.get().write(requireAbsent(scenario), spec.commandLine())) {
                     case NOT_WRITTEN -> Exit.INVALID_SCENARIO;
-                    case TRIAL_FAILED -> next(scenario, scenario, OptionalInt.empty());
-                    case TRIAL_PASSED -> next(scenario, scenario, OptionalInt.of(PROJECT_SEEDS));
+                    case TRIAL_FAILED -> printNextSteps(scenario, scenario, OptionalInt.empty());
+                    case TRIAL_PASSED ->
+                            printNextSteps(scenario, scenario, OptionalInt.of(PROJECT_SEEDS));
                 };
             }
         }
-        file = unused(file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);
+        file =
+                requireAbsent(
+                        file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);
         if (program) {
             if (isModel) {
                 throw new UsageException(
                         "--program must not be combined with --like, --shards, --machines or"
                                 + " --zones, which apply only to modelled systems");
             }
-            return next(file, StarterProgram.write(file), OptionalInt.of(SEEDS));
+            return printNextSteps(file, StarterProgram.write(file), OptionalInt.of(SEEDS));
         }
-        if (answers.isPresent()) {
-            ask(answers.get());
+        if (promptInput.isPresent()) {
+            promptForSettings(promptInput.get());
         } else {
-            sayDefaults();
+            applyAndPrintDefaults();
         }
         Files.writeString(file, scenario().text(command()), StandardOpenOption.CREATE_NEW);
-        return next(file, file, OptionalInt.of(SEEDS));
+        return printNextSteps(file, file, OptionalInt.of(SEEDS));
     }
 
-    private static Path unused(Path file) {
+    private static Path requireAbsent(Path file) {
         if (Files.exists(file)) {
             throw new UsageException(
                     file + " already exists and was not changed; choose another name");
@@ -161,7 +164,7 @@ final class InitCommand implements Callable<Integer> {
     /// Prints the commands to run next.
     ///
     /// @param seeds those of the suggested search; empty if the scenario does not work yet
-    private int next(Path written, Path scenario, OptionalInt seeds) throws IOException {
+    private int printNextSteps(Path written, Path scenario, OptionalInt seeds) throws IOException {
         var out = spec.commandLine().getOut();
         var named = ShellWords.quoted(scenario.toString());
         out.println("written: " + written);
@@ -176,22 +179,27 @@ final class InitCommand implements Callable<Integer> {
         return Exit.OK;
     }
 
-    private void ask(BufferedReader terminal) throws IOException {
+    private void promptForSettings(BufferedReader terminal) throws IOException {
         if (like == null) {
-            like = answer(terminal, "Which system is yours most like? " + Presets.names(), "none");
+            like = prompt(terminal, "Which system is yours most like? " + Presets.names(), "none");
             like = like.equals("none") ? null : like;
         }
         checkPreset();
-        shards = shards == null ? number(terminal, "How many shards?", usualShards()) : shards;
+        shards =
+                shards == null
+                        ? promptForNumber(terminal, "How many shards?", defaultShards())
+                        : shards;
         machines =
                 machines == null
-                        ? number(terminal, "How many machines?", Math.min(shards, MACHINES))
+                        ? promptForNumber(
+                                terminal, "How many machines?", Math.min(shards, DEFAULT_MACHINES))
                         : machines;
-        zones = zones == null ? number(terminal, "How many zones?", 1) : zones;
+        zones = zones == null ? promptForNumber(terminal, "How many zones?", 1) : zones;
     }
 
-    private int number(BufferedReader terminal, String question, int usual) throws IOException {
-        var answer = answer(terminal, question, Integer.toString(usual));
+    private int promptForNumber(BufferedReader terminal, String question, int usual)
+            throws IOException {
+        var answer = prompt(terminal, question, Integer.toString(usual));
         try {
             return Integer.parseInt(answer);
         } catch (NumberFormatException _) {
@@ -199,7 +207,7 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private String answer(BufferedReader terminal, String question, String usual)
+    private String prompt(BufferedReader terminal, String question, String usual)
             throws IOException {
         var out = spec.commandLine().getOut();
         out.print(question + " [" + usual + "] ");
@@ -209,15 +217,15 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /// Applies and prints the defaults when there is no terminal to prompt on.
-    private void sayDefaults() {
+    private void applyAndPrintDefaults() {
         checkPreset();
         var taken = new ArrayList<String>();
         if (shards == null) {
-            shards = usualShards();
+            shards = defaultShards();
             taken.add("--shards " + shards);
         }
         if (machines == null) {
-            machines = Math.min(shards, MACHINES);
+            machines = Math.min(shards, DEFAULT_MACHINES);
             taken.add("--machines " + machines);
         }
         if (zones == null) {
@@ -234,12 +242,12 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /// A system whose members all store the same data has one shard on each machine.
-    private int usualShards() {
+    private int defaultShards() {
         return Optional.ofNullable(like)
                 .flatMap(preset -> Deployment.of(preset).members())
                 .map(usual ->
                         machines == null ? Math.max(usual, zones == null ? 1 : zones) : machines)
-                .orElse(SHARDS);
+                .orElse(DEFAULT_SHARDS);
     }
 
     private void checkPreset() {
@@ -250,7 +258,7 @@ final class InitCommand implements Callable<Integer> {
     }
 
     private StarterScenario scenario() {
-        return UsageException.ifInvalid(() ->
+        return UsageException.wrapInvalidArgument(() ->
                 new StarterScenario(name(), Optional.ofNullable(like), shards, machines, zones));
     }
 

@@ -30,7 +30,7 @@ import java.util.concurrent.Callable;
 final class LintCommand implements Callable<Integer> {
 
     /// Values longer than this do not widen their column.
-    private static final int WIDTH = 40;
+    private static final int MAX_COLUMN_WIDTH = 40;
 
     @Mixin private ScenarioSource source;
 
@@ -51,7 +51,7 @@ final class LintCommand implements Callable<Integer> {
                             .with("scenario", name)
                             .with("passed", found.isEmpty())
                             .with("contradictions", found.stream().map(LintCommand::json))
-                            .text());
+                            .toIndentedJson());
         } else {
             found.forEach(contradiction -> print(contradiction, out));
             out.println(
@@ -67,13 +67,14 @@ final class LintCommand implements Callable<Integer> {
         var settings = found.settings();
         out.println(
                 "%s: %s [%s]"
-                        .formatted(settings.getFirst().where(), found.consequence(), found.rule()));
+                        .formatted(
+                                settings.getFirst().location(), found.consequence(), found.rule()));
         out.println("    " + found.inequality());
         int path = settings.stream().mapToInt(s -> s.path().length()).max().orElse(0);
         int value =
                 settings.stream()
                         .mapToInt(s -> s.value().length())
-                        .filter(length -> length <= WIDTH)
+                        .filter(length -> length <= MAX_COLUMN_WIDTH)
                         .max()
                         .orElse(0);
         for (var setting : settings) {
@@ -82,9 +83,9 @@ final class LintCommand implements Callable<Integer> {
                             .formatted(
                                     padded(setting.path(), path),
                                     padded(setting.value(), value),
-                                    setting.isWritten() ? setting.where() : "by default"));
+                                    setting.isExplicit() ? setting.location() : "by default"));
         }
-        out.println("    remedy: " + found.remedy());
+        out.println("    remedy: " + found.describeRemedies());
         out.println();
     }
 
@@ -97,7 +98,7 @@ final class LintCommand implements Callable<Integer> {
                 .with("rule", found.rule())
                 .with("consequence", found.consequence())
                 .with("inequality", found.inequality())
-                .with("remedy", found.remedy())
+                .with("remedy", found.describeRemedies())
                 .with("remedies", found.remedies().stream().map(LintCommand::json))
                 .with("settings", found.settings().stream().map(LintCommand::json));
     }
@@ -115,7 +116,7 @@ final class LintCommand implements Callable<Integer> {
         return new JsonObject()
                 .with("path", setting.path())
                 .with("value", setting.value())
-                .with("byDefault", !setting.isWritten())
+                .with("byDefault", !setting.isExplicit())
                 .with("file", setting.place().file())
                 .with("line", setting.place().line())
                 .with("column", setting.place().column());

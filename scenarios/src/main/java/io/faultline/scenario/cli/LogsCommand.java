@@ -92,12 +92,12 @@ final class LogsCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
     private final LogClassifier classifier = new LogClassifier();
-    private final FoldedLog folded = new FoldedLog(this::print);
+    private final FoldedLog foldedLog = new FoldedLog(this::print);
 
     private final SortedSet<String> hosts = new TreeSet<>();
 
     /// Faults wait here until it is known that there is a log to print.
-    private final List<HostLine> pending = new ArrayList<>();
+    private final List<HostLine> pendingFaults = new ArrayList<>();
 
     private Pattern pattern;
     private boolean hasMatch;
@@ -107,7 +107,7 @@ final class LogsCommand implements Callable<Integer> {
         if (from != null && to != null && from.compareTo(to) > 0) {
             throw new UsageException("--from must not be later than --to");
         }
-        pattern = grep == null ? null : compiled();
+        pattern = grep == null ? null : compileGrepPattern();
         var recorded = source.results().flatMap(RecordedLog::in);
         if (recorded.isPresent()) {
             recorded.get().read(this::read);
@@ -117,32 +117,34 @@ final class LogsCommand implements Callable<Integer> {
                 return code;
             }
         }
-        folded.flush();
+        foldedLog.flush();
         if (hosts.isEmpty()) {
-            throw noPrograms();
+            throw noProgramsError();
         }
         if (host != null && !hosts.contains(host)) {
             throw new UsageException(
                     "no program ran on a host '%s'%s"
-                            .formatted(Printable.of(host), Names.known(host, hosts)));
+                            .formatted(Printable.sanitize(host), Names.known(host, hosts)));
         }
         if (!hasMatch) {
-            progress.hint("faultline: no lines match");
+            progress.printHint("faultline: no lines match");
         }
         return Exit.OK;
     }
 
-    private Pattern compiled() {
+    private Pattern compileGrepPattern() {
         try {
             return Pattern.compile(grep);
         } catch (PatternSyntaxException e) {
             throw new UsageException(
                     "--grep '%s' is not a regular expression: %s; escape special characters with \\"
-                            .formatted(Printable.of(grep), Printable.of(e.getDescription())));
+                            .formatted(
+                                    Printable.sanitize(grep),
+                                    Printable.sanitize(e.getDescription())));
         }
     }
 
-    private static UsageException noPrograms() {
+    private static UsageException noProgramsError() {
         return new UsageException(
                 "no program ran, so there are no logs; use 'faultline replay' to print the events"
                         + " of a model");
@@ -150,12 +152,13 @@ final class LogsCommand implements Callable<Integer> {
 
     private int replay() {
         var meant = source.read();
-        if (!Inspection.isPossible(meant.scenario())) {
-            throw noPrograms();
+        if (!Inspection.isInspectable(meant.scenario())) {
+            throw noProgramsError();
         }
         var err = spec.commandLine().getErr();
         Run run;
-        try (var watch = new Watch(meant.scenario().phases().end(), err, progress.gauge())) {
+        try (var watch =
+                new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
             run = Run.of(meant.scenario(), meant.command(), Version.text(), watch);
             watch.silence();
             if (watch.isInterrupted()) {
@@ -166,7 +169,7 @@ final class LogsCommand implements Callable<Integer> {
             return Exit.NOT_REPEATABLE;
         }
         MergedLog.read(run.result().trace(), this::read);
-        folded.flush();
+        foldedLog.flush();
         var end = run.result().outcome().clock();
         if (end.isBefore(meant.scenario().asRun(run.result().trace()).phases().end())) {
             spec.commandLine().getOut().flush();
@@ -187,11 +190,11 @@ final class LogsCommand implements Callable<Integer> {
                         : classifier.classify(line.time(), line.host(), line.text());
         if (kind.level().compareTo(level) >= 0 && matches(line)) {
             hasMatch = true;
-            folded.add(line, fold ? kind.part() : Part.MESSAGE);
+            foldedLog.add(line, fold ? kind.part() : Part.MESSAGE);
         }
         if (hasLog()) {
-            pending.forEach(spec.commandLine().getOut()::println);
-            pending.clear();
+            pendingFaults.forEach(spec.commandLine().getOut()::println);
+            pendingFaults.clear();
         }
     }
 
@@ -200,10 +203,10 @@ final class LogsCommand implements Callable<Integer> {
     }
 
     private void print(HostLine line) {
-        if (pending.isEmpty() && hasLog()) {
+        if (pendingFaults.isEmpty() && hasLog()) {
             spec.commandLine().getOut().println(line);
         } else {
-            pending.add(line);
+            pendingFaults.add(line);
         }
     }
 
@@ -211,10 +214,10 @@ final class LogsCommand implements Callable<Integer> {
         return (host == null || line.host().isEmpty() || line.host().equals(host))
                 && (from == null || !line.time().isBefore(SimTime.of(from)))
                 && (to == null || !line.time().isAfter(SimTime.of(to)))
-                && (pattern == null || isFound(line));
+                && (pattern == null || matchesGrep(line));
     }
 
-    private boolean isFound(HostLine line) {
+    private boolean matchesGrep(HostLine line) {
         try {
             return pattern.matcher(line.text()).find();
         } catch (StackOverflowError _) {

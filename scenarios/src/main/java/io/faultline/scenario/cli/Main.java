@@ -101,16 +101,16 @@ public final class Main implements Runnable {
         boolean isRun = arguments.length > 0 && arguments[0].equals("run");
         if (isRun) {
             Preloading.begin();
-            WorkerBypass.open();
+            WorkerBypass.allowNextRun();
         }
         var out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        home().ifPresent(home -> System.setProperty(Launcher.HOME, home.toString()));
-        int code = StartCache.isRehearsal() ? StartCache.rehearse() : run(out, err, arguments);
+        home().ifPresent(home -> System.setProperty(Launcher.HOME_PROPERTY, home.toString()));
+        int code = StartCache.isTrainingRun() ? StartCache.runTraining() : run(out, err, arguments);
         out.flush();
         boolean isSearch = arguments.length > 0 && arguments[0].equals("search");
-        if ((isRun || isSearch) && !StartCache.isRehearsal()) {
-            StartCache.ours().ifPresent(StartCache::renew);
+        if ((isRun || isSearch) && !StartCache.isTrainingRun()) {
+            StartCache.configured().ifPresent(StartCache::rebuildIfStale);
         }
         System.exit(out.checkError() ? Exit.OUTPUT : code);
     }
@@ -137,7 +137,7 @@ public final class Main implements Runnable {
         var commandLine = commandsFor(arguments);
         commandLine.setOut(out);
         commandLine.setErr(err);
-        commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(Terminal.OURS.colours()));
+        commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(Terminal.CURRENT.colours()));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setParameterExceptionHandler(Main::misused);
         commandLine.setExecutionExceptionHandler((thrown, line, _) ->

@@ -119,12 +119,12 @@ final class MuseumCommand implements Runnable {
         var exhibit = Museum.open().find(name);
         var out = spec.commandLine().getOut();
         var err = spec.commandLine().getErr();
-        var command = new ArrayList<>(List.of("run", exhibit.scenario()));
+        var command = new ArrayList<>(List.of("run", exhibit.failingScenarioName()));
         if (seed != null) {
             command.addAll(List.of("--seed", seed));
         }
         int code = Main.run(out, err, command.toArray(String[]::new));
-        err.println("fixed version: ./faultline run " + exhibit.twin());
+        err.println("fixed version: ./faultline run " + exhibit.fixedScenarioName());
         return code;
     }
 
@@ -157,7 +157,7 @@ final class MuseumCommand implements Runnable {
         var out = spec.commandLine().getOut();
         int wrong = 0;
         for (var exhibit : chosen) {
-            var flaws = exhibit.flaws(seeds);
+            var flaws = exhibit.findDeviations(seeds);
             out.println(
                     flaws.isEmpty()
                             ? "✓ %s: %s fails, and the fixed version passes"

@@ -27,7 +27,7 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true)
 final class OpenCommand implements Callable<Integer> {
 
-    private static final int MOST_LEVELS = 4;
+    private static final int MAX_DEPTH = 4;
 
     private final Browser browser;
 
@@ -35,7 +35,7 @@ final class OpenCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "DIR",
             description = "A results directory or an HTML report. Default: out.")
-    private Path place = ResultsIndex.USUAL;
+    private Path place = ResultsIndex.DEFAULT_DIRECTORY;
 
     @Spec private CommandSpec spec;
 
@@ -50,7 +50,7 @@ final class OpenCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var err = spec.commandLine().getErr();
-        var page = page();
+        var page = findReport();
         if (page.isEmpty()) {
             err.println(
                     "faultline: %s; to create a report: ./faultline run three-regions"
@@ -68,21 +68,21 @@ final class OpenCommand implements Callable<Integer> {
     }
 
     /// Prefers a report in the directory itself to those in its subdirectories.
-    private Optional<Path> page() {
+    private Optional<Path> findReport() {
         if (Files.isRegularFile(place)) {
             return Optional.of(place);
         }
-        return newest(1).or(() -> newest(MOST_LEVELS));
+        return newestReport(1).or(() -> newestReport(MAX_DEPTH));
     }
 
-    private Optional<Path> newest(int levels) {
+    private Optional<Path> newestReport(int levels) {
         if (!Files.isDirectory(place)) {
             return Optional.empty();
         }
         try (var files = Files.walk(place, levels)) {
-            return files.filter(OpenCommand::isPage)
+            return files.filter(OpenCommand::isReport)
                     .max(
-                            Comparator.comparing(OpenCommand::time)
+                            Comparator.comparing(OpenCommand::lastModified)
                                     .thenComparing(file -> -file.getNameCount())
                                     .thenComparing(Comparator.naturalOrder()));
         } catch (IOException e) {
@@ -90,12 +90,12 @@ final class OpenCommand implements Callable<Integer> {
         }
     }
 
-    private static boolean isPage(Path file) {
+    private static boolean isReport(Path file) {
         var name = file.getFileName().toString();
         return name.endsWith(".html") && !name.equals(ResultsIndex.NAME);
     }
 
-    private static FileTime time(Path file) {
+    private static FileTime lastModified(Path file) {
         try {
             return Files.getLastModifiedTime(file);
         } catch (IOException e) {

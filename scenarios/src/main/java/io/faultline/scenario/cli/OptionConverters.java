@@ -75,7 +75,7 @@ abstract class OptionConverters<T> implements ITypeConverter<T> {
             try {
                 return Seeds.seed(text);
             } catch (IllegalArgumentException e) {
-                throw isSet(text)
+                throw isMultipleSeeds(text)
                         ? new IllegalArgumentException(
                                 "the value must be a single seed; got '"
                                         + text
@@ -84,7 +84,7 @@ abstract class OptionConverters<T> implements ITypeConverter<T> {
             }
         }
 
-        private static boolean isSet(String text) {
+        private static boolean isMultipleSeeds(String text) {
             try {
                 return Seeds.parse(text).count() > 1;
             } catch (IllegalArgumentException _) {

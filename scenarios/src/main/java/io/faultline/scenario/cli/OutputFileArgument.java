@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// earlier output survives; an ordinary file is replaced.
 record OutputFileArgument(Path path) {
 
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_SYMLINKS = 40;
     private static final Pattern DESCRIPTORS =
             Pattern.compile("/proc/\\d+(/task/\\d+)?/fd|/dev/fd");
 
@@ -46,7 +46,7 @@ record OutputFileArgument(Path path) {
     /// a time, because the last one leads from the descriptor to the underlying file.
     private Optional<String> descriptor() throws IOException {
         var file = path.toAbsolutePath();
-        for (int link = 0; link < MOST_LINKS && file.getParent() != null; link++) {
+        for (int link = 0; link < MAX_SYMLINKS && file.getParent() != null; link++) {
             if (DESCRIPTORS.matcher(file.getParent().toRealPath().toString()).matches()) {
                 return Optional.of(file.getFileName().toString());
             }

@@ -11,12 +11,12 @@ import java.util.List;
 /// Generates the YAML of the starter scenario for `faultline init --like PRESET`: the real system's
 /// typical [Deployment] with client load, short pauses, a crash and, with several zones, a zone
 /// outage.
-record PresetScenario(StarterScenario size, String preset, Deployment deployment) {
+record PresetScenario(StarterScenario starter, String preset, Deployment deployment) {
 
     /// Pauses are confined to this initial period, so that none coincides with an outage.
-    private static final Duration PAUSES = Duration.ofMinutes(2);
+    private static final Duration PAUSE_WINDOW = Duration.ofMinutes(2);
 
-    private static final Duration FIRST_OUTAGE = PAUSES.plusSeconds(30);
+    private static final Duration FIRST_OUTAGE = PAUSE_WINDOW.plusSeconds(30);
 
     /// The file from `about` on.
     String text() {
@@ -27,7 +27,7 @@ record PresetScenario(StarterScenario size, String preset, Deployment deployment
         if (deployment.storage() != Storage.QUORUMS) {
             lines.add(
                     "workload: { rate: %s/s, service: 2ms, clients: { timeout: 2s } } # per shard"
-                            .formatted(Math.max(1, 30 / size.shards())));
+                            .formatted(Math.max(1, 30 / starter.shards())));
         }
         lines.addAll(faults());
         lines.addAll(expectations());
@@ -40,15 +40,15 @@ record PresetScenario(StarterScenario size, String preset, Deployment deployment
     }
 
     private boolean hasZones() {
-        return size.zones() > 1;
+        return starter.zones() > 1;
     }
 
     private int replicas() {
-        return Math.min(deployment.replicas(), size.machines() - 1);
+        return Math.min(deployment.replicas(), starter.machines() - 1);
     }
 
     /// The settings that buckets and replication have in common, and those of the system.
-    private String copies() {
+    private String replicationSettings() {
         return (hasZones() ? ", apart: zone" : "")
                 + deployment.copies().map(more -> ", " + more).orElse("");
     }
@@ -56,16 +56,16 @@ record PresetScenario(StarterScenario size, String preset, Deployment deployment
     private List<String> topology() {
         var lines = new ArrayList<String>();
         lines.add("topology:");
-        lines.add("  partitions: %s # shards: %s".formatted(size.shards(), deployment.shard()));
-        lines.add("  nodes: %s # machines that the shards run on".formatted(size.machines()));
-        lines.add("  zones: " + size.zones());
+        lines.add("  partitions: %s # shards: %s".formatted(starter.shards(), deployment.shard()));
+        lines.add("  nodes: %s # machines that the shards run on".formatted(starter.machines()));
+        lines.add("  zones: " + starter.zones());
         if (hasZones() && killsLeader()) {
             lines.add("  coordinator: z1 # the clients, and the lock store if there is one");
         }
         if (deployment.storage() == Storage.STANDBYS) {
             lines.add(
                     "  buckets: { count: %s, replicas: %s%s } # the data and its replicas"
-                            .formatted(size.shards(), replicas(), copies()));
+                            .formatted(starter.shards(), replicas(), replicationSettings()));
         }
         lines.add("  network: { latency: 300us..1ms } # one-way latency between two nodes");
         return lines;
@@ -83,11 +83,11 @@ record PresetScenario(StarterScenario size, String preset, Deployment deployment
                 .ifPresent(takes ->
                         lines.add(
                                 "  recovery: { strategy: { kind: failover, promote: %s }, maxConcurrent: %s } # a replica takes over"
-                                        .formatted(takes, size.shards())));
+                                        .formatted(takes, starter.shards())));
         if (deployment.storage() == Storage.QUORUMS) {
             lines.add(
                     "  replication: { factor: %s%s, timeout: 2s, writes: 5/s, reads: 5/s } # replicas and client load"
-                            .formatted(replicas() + 1, copies()));
+                            .formatted(replicas() + 1, replicationSettings()));
         }
         return lines;
     }
@@ -121,7 +121,7 @@ record PresetScenario(StarterScenario size, String preset, Deployment deployment
         lines.add("faults:");
         lines.add("  - every: 20s # a GC pause or a slow disk: set 'for' to your longest pause");
         lines.add("    for: " + print(deployment.pause()));
-        lines.add("    within: 0s.." + print(PAUSES));
+        lines.add("    within: 0s.." + print(PAUSE_WINDOW));
         lines.add("    pause: { nodes: { mode: one } }");
         for (int i = 0; i < outages.size(); i++) {
             lines.add("  - at: " + print(down.multipliedBy(2L * i).plus(FIRST_OUTAGE)));

@@ -28,9 +28,9 @@ final class ProgressOptions {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        ProgressStyle gauge(Terminal terminal) {
+        ProgressStyle style(Terminal terminal) {
             return switch (this) {
-                case AUTO -> terminal.rewrites() ? ProgressStyle.BAR : ProgressStyle.PATIENT;
+                case AUTO -> terminal.canRedrawLine() ? ProgressStyle.BAR : ProgressStyle.PATIENT;
                 case PLAIN -> ProgressStyle.PLAIN;
                 case JSON -> ProgressStyle.JSON;
                 case NONE -> ProgressStyle.NONE;
@@ -57,20 +57,20 @@ final class ProgressOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    ProgressStyle gauge() {
-        return (form == null ? quiet ? Form.NONE : Form.AUTO : form).gauge(Terminal.OURS);
+    ProgressStyle progressStyle() {
+        return (form == null ? quiet ? Form.NONE : Form.AUTO : form).style(Terminal.CURRENT);
     }
 
     /// Prints where the results are, or what can be done with them.
-    void hint(String line) {
+    void printHint(String line) {
         if (!quiet) {
             spec.commandLine().getErr().println(line);
         }
     }
 
     /// Prints a suggested follow-up command.
-    void next(String command, String arguments) throws IOException {
+    void suggestCommand(String command, String arguments) throws IOException {
         var line = "./faultline " + command + " " + arguments;
-        hint(command + ": " + Launcher.in(Path.of(""), line));
+        printHint(command + ": " + Launcher.in(Path.of(""), line));
     }
 }

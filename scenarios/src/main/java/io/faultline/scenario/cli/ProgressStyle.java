@@ -13,7 +13,7 @@ enum ProgressStyle {
         }
 
         @Override
-        String erasure() {
+        String eraseSequence() {
             return "\r\u001b[K";
         }
     },
@@ -23,7 +23,10 @@ enum ProgressStyle {
     PLAIN {
         @Override
         String text(HowFar now, long second) {
-            boolean isDue = second < STEADY ? Long.bitCount(second) == 1 : second % STEADY == 0;
+            boolean isDue =
+                    second < STEADY_INTERVAL_SECONDS
+                            ? Long.bitCount(second) == 1
+                            : second % STEADY_INTERVAL_SECONDS == 0;
             return isDue ? now.words() + "\n" : "";
         }
     },
@@ -32,7 +35,7 @@ enum ProgressStyle {
     PATIENT {
         @Override
         String text(HowFar now, long second) {
-            return second < SOON ? "" : PLAIN.text(now, second);
+            return second < INITIAL_DELAY_SECONDS ? "" : PLAIN.text(now, second);
         }
     },
 
@@ -51,8 +54,8 @@ enum ProgressStyle {
         }
     };
 
-    private static final long SOON = 10;
-    private static final long STEADY = 300;
+    private static final long INITIAL_DELAY_SECONDS = 10;
+    private static final long STEADY_INTERVAL_SECONDS = 300;
 
     /// Returns the text to print now, which may be empty.
     ///
@@ -60,7 +63,7 @@ enum ProgressStyle {
     abstract String text(HowFar now, long second);
 
     /// Returns the control sequence that erases the last [#text], if this style erases it.
-    String erasure() {
+    String eraseSequence() {
         return "";
     }
 }

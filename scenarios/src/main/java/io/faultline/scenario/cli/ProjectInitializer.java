@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// @param directory the absolute path of the project
 record ProjectInitializer(Path directory) {
 
-    private static final String MODEL = ". To model a system instead, add --like or --shards";
+    private static final String MODEL_HINT = ". To model a system instead, add --like or --shards";
 
     /// What became of a project's scenario.
     enum Outcome {
@@ -44,15 +44,16 @@ record ProjectInitializer(Path directory) {
     }
 
     /// The project that a scenario file would belong to. A Maven or Gradle build comes first.
-    static Optional<ProjectInitializer> around(Path file) {
-        return candidates(file)
-                .filter(Project::isIn)
+    static Optional<ProjectInitializer> findEnclosingProject(Path file) {
+        return candidateDirectories(file)
+                .filter(Project::hasBuildFile)
                 .findFirst()
                 .or(() ->
-                        candidates(file)
+                        candidateDirectories(file)
                                 .filter(it ->
                                         ForeignProject.in(it).isPresent()
-                                                || ComposeStack.namedFiles(it, System.getenv())
+                                                || ComposeStack.filesFromEnvironment(
+                                                                it, System.getenv())
                                                         .stream()
                                                         .anyMatch(Files::isRegularFile))
                                 .findFirst())
@@ -61,10 +62,10 @@ record ProjectInitializer(Path directory) {
 
     /// The directories between a file and the working directory, the nearest first. Faultline's own
     /// checkout does not count.
-    private static Stream<Path> candidates(Path file) {
+    private static Stream<Path> candidateDirectories(Path file) {
         var here = Path.of("").toAbsolutePath();
         var own =
-                Optional.ofNullable(System.getProperty(Launcher.HOME))
+                Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY))
                         .map(it -> Path.of(it).toAbsolutePath().normalize());
         return Stream.iterate(
                         file.toAbsolutePath().normalize().getParent(),
@@ -79,12 +80,12 @@ record ProjectInitializer(Path directory) {
         var err = command.getErr();
         Consumer<String> progress =
                 line -> {
-                    err.println("faultline: " + Printable.of(line));
+                    err.println("faultline: " + Printable.sanitize(line));
                     err.flush();
                 };
         var folder =
                 Files.createDirectories(file.toAbsolutePath().normalize().getParent()).toRealPath();
-        return Project.isIn(directory)
+        return Project.hasBuildFile(directory)
                 ? writeForBuild(file, folder, command, progress)
                 : writeForStack(file, folder, command, progress);
     }
@@ -110,7 +111,7 @@ record ProjectInitializer(Path directory) {
             progress.accept(
                     "the system cannot be started, so nothing was written; correct this, and run"
                             + " init again"
-                            + MODEL);
+                            + MODEL_HINT);
             return Outcome.NOT_WRITTEN;
         }
         return report(draft, file, Optional.empty(), command);
@@ -122,7 +123,7 @@ record ProjectInitializer(Path directory) {
         if (compose.filter(ComposeStack::hasApplication).isPresent()) {
             return Optional.of(compose.get());
         }
-        var others = ComposeStack.otherFiles(directory);
+        var others = ComposeStack.candidateFiles(directory);
         if (compose.isEmpty() && !others.isEmpty()) {
             progress.accept(
                     "to use a Compose file, name it in COMPOSE_FILE, as for docker compose; the"
@@ -143,7 +144,7 @@ record ProjectInitializer(Path directory) {
                 progress.accept(
                         "the project has no main class, so nothing was written; if its framework"
                                 + " supplies one, package the project and name the jar in classPath"
-                                + MODEL);
+                                + MODEL_HINT);
                 return Outcome.NOT_WRITTEN;
             }
             var scenario = new ProjectScenario(build.project(), build.modules(), folder);
@@ -154,7 +155,7 @@ record ProjectInitializer(Path directory) {
             progress.accept(
                     "the project cannot be built, so nothing was written; fix the error, or set"
                             + " JAVA_HOME to the JDK that the build needs"
-                            + MODEL);
+                            + MODEL_HINT);
             return Outcome.NOT_WRITTEN;
         }
         return report(draft, file, files, command);
@@ -169,11 +170,12 @@ record ProjectInitializer(Path directory) {
         Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
         var out = command.getOut();
         BiConsumer<String, String> print =
-                (label, line) -> out.println("%-8s %s".formatted(label + ":", Printable.of(line)));
+                (label, line) ->
+                        out.println("%-8s %s".formatted(label + ":", Printable.sanitize(line)));
         draft.findings().forEach(line -> print.accept("found", line));
         draft.warnings().forEach(line -> print.accept("note", line));
-        draft.unreached().forEach(line -> print.accept("note", line));
-        draft.gaps().forEach(line -> print.accept("to do", line));
+        draft.unreachedAddresses().forEach(line -> print.accept("note", line));
+        draft.todoItems().forEach(line -> print.accept("to do", line));
         var failure = draft.failure(file.toString());
         if (failure.isPresent()) {
             print.accept("failed", failure.get());

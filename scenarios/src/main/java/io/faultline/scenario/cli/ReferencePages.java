@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 /// so on) from the annotations and registries in the code, so that they stay current.
 public final class ReferencePages {
 
-    private static final List<Tag> PLACE =
+    private static final List<Tag> LOCATION_TAGS =
             List.of(Tag.PARTITION, Tag.NODE, Tag.REGION, Tag.ZONE, Tag.RACK);
 
     private ReferencePages() {}
@@ -73,22 +73,30 @@ public final class ReferencePages {
                 new ReferencePage(
                         "scenario", "keys of a scenario file", () -> scenarioFiles(settings)),
                 new ReferencePage(
-                        "topology", "nodes, network and buckets", () -> settings.of("topology")),
-                new ReferencePage("faults", "faults and their timing", () -> settings.of("faults")),
-                new ReferencePage("detector", "failure detectors", () -> settings.of("detector")),
+                        "topology",
+                        "nodes, network and buckets",
+                        () -> settings.sectionsOf("topology")),
                 new ReferencePage(
-                        "recovery", "how failed shards recover", () -> settings.of("recovery")),
+                        "faults", "faults and their timing", () -> settings.sectionsOf("faults")),
+                new ReferencePage(
+                        "detector", "failure detectors", () -> settings.sectionsOf("detector")),
+                new ReferencePage(
+                        "recovery",
+                        "how failed shards recover",
+                        () -> settings.sectionsOf("recovery")),
                 new ReferencePage(
                         "leadership",
                         "leader election and handover",
-                        () -> settings.of("leadership")),
+                        () -> settings.sectionsOf("leadership")),
                 new ReferencePage(
-                        "protocol", "all other protocol settings", () -> settings.of("protocol")),
-                new ReferencePage("workload", "client load", () -> settings.of("workload")),
+                        "protocol",
+                        "all other protocol settings",
+                        () -> settings.sectionsOf("protocol")),
+                new ReferencePage("workload", "client load", () -> settings.sectionsOf("workload")),
                 new ReferencePage(
                         "actions",
                         "scripted operator and test actions",
-                        () -> settings.of("actions")),
+                        () -> settings.sectionsOf("actions")),
                 new ReferencePage(
                         "invariants",
                         "invariants, guarantees and goals that a run is checked against",
@@ -115,7 +123,9 @@ public final class ReferencePages {
     }
 
     private static List<ReferenceSection> scenarioFiles(SettingsReference settings) {
-        return Stream.concat(settings.of("scenario").stream(), Stream.of(SettingsReference.types()))
+        return Stream.concat(
+                        settings.sectionsOf("scenario").stream(),
+                        Stream.of(SettingsReference.types()))
                 .toList();
     }
 
@@ -138,9 +148,9 @@ public final class ReferencePages {
                         Goal.all().stream()
                                 .map(goal ->
                                         List.of(
-                                                code(goal.name()),
+                                                inlineCode(goal.name()),
                                                 goal.need()
-                                                        .map(need -> code(Kind.name(need)))
+                                                        .map(need -> inlineCode(Kind.name(need)))
                                                         .orElse(""),
                                                 goal.description()))
                                 .toList()),
@@ -150,7 +160,9 @@ public final class ReferencePages {
                         List.of("Name", "Occurs when"),
                         Arrays.stream(Occurrence.values())
                                 .map(it ->
-                                        List.of(code(it.label()), SettingsReference.definition(it)))
+                                        List.of(
+                                                inlineCode(it.label()),
+                                                SettingsReference.definition(it)))
                                 .toList()));
     }
 
@@ -162,7 +174,8 @@ public final class ReferencePages {
                 List.of("Name", "Condition"),
                 Invariant.all().stream()
                         .filter(which)
-                        .map(invariant -> List.of(code(invariant.key()), invariant.description()))
+                        .map(invariant ->
+                                List.of(inlineCode(invariant.key()), invariant.description()))
                         .toList());
     }
 
@@ -178,9 +191,9 @@ public final class ReferencePages {
                         Diagnosis.all().stream()
                                 .map(it ->
                                         List.of(
-                                                code(it.name()),
+                                                inlineCode(it.name()),
                                                 it.subtypes().stream()
-                                                        .map(ReferencePages::code)
+                                                        .map(ReferencePages::inlineCode)
                                                         .collect(joining(", ")),
                                                 it.concern().map(Kind::name).orElse("a warning"),
                                                 definition(it.getClass())))
@@ -197,7 +210,7 @@ public final class ReferencePages {
                         Metric.all().stream()
                                 .map(metric ->
                                         List.of(
-                                                code(metric.key()),
+                                                inlineCode(metric.key()),
                                                 tags(metric),
                                                 metric.description()))
                                 .toList()),
@@ -208,9 +221,9 @@ public final class ReferencePages {
                         Arrays.stream(Tag.values())
                                 .map(tag ->
                                         List.of(
-                                                code(tag.label()),
+                                                inlineCode(tag.label()),
                                                 tag.choices().stream()
-                                                        .map(ReferencePages::code)
+                                                        .map(ReferencePages::inlineCode)
                                                         .collect(joining(", ")),
                                                 SettingsReference.definition(tag)))
                                 .toList()));
@@ -218,13 +231,13 @@ public final class ReferencePages {
 
     private static String tags(Metric metric) {
         var tags = new ArrayList<>(metric.tags());
-        boolean hasPlace = tags.containsAll(PLACE);
+        boolean hasPlace = tags.containsAll(LOCATION_TAGS);
         if (hasPlace) {
-            tags.removeAll(PLACE);
+            tags.removeAll(LOCATION_TAGS);
         }
         return Stream.concat(
                         hasPlace ? Stream.of("place") : Stream.of(),
-                        tags.stream().map(tag -> code(tag.label())).distinct())
+                        tags.stream().map(tag -> inlineCode(tag.label())).distinct())
                 .collect(joining(", "));
     }
 
@@ -258,9 +271,9 @@ public final class ReferencePages {
 
     private static List<String> observation(Class<?> kind) {
         return List.of(
-                code(Kind.name(kind)),
+                inlineCode(Kind.name(kind)),
                 Stream.of(kind.getRecordComponents())
-                        .map(part -> code(Kind.kebab(part.getName())))
+                        .map(part -> inlineCode(Kind.kebab(part.getName())))
                         .collect(joining(", ")),
                 definition(kind));
     }
@@ -274,7 +287,7 @@ public final class ReferencePages {
                 Arrays.stream(MessageKind.values())
                         .map(kind ->
                                 List.of(
-                                        code(Kind.name(kind)),
+                                        inlineCode(Kind.name(kind)),
                                         kind.isReliable() ? "yes" : "no",
                                         SettingsReference.definition(kind)))
                         .toList());
@@ -300,7 +313,7 @@ public final class ReferencePages {
                                         .orElse(""),
                                 preset.documented(),
                                 preset.decides().stream()
-                                        .map(ReferencePages::fact)
+                                        .map(ReferencePages::formatFact)
                                         .collect(joining("; ")),
                                 preset.missing().isEmpty()
                                         ? ""
@@ -310,20 +323,21 @@ public final class ReferencePages {
                 Presets.parameters(name).entrySet().stream()
                         .map(entry ->
                                 List.of(
-                                        code(entry.getKey()),
-                                        code(entry.getValue().is()),
+                                        inlineCode(entry.getKey()),
+                                        inlineCode(entry.getValue().is()),
                                         entry.getValue().or().stream()
-                                                .map(ReferencePages::code)
+                                                .map(ReferencePages::inlineCode)
                                                 .collect(joining(", ")),
                                         formulas.entrySet().stream()
-                                                .filter(it -> it.getValue().goesBy(entry.getKey()))
-                                                .map(it -> code(it.getKey()))
+                                                .filter(it ->
+                                                        it.getValue().refersTo(entry.getKey()))
+                                                .map(it -> inlineCode(it.getKey()))
                                                 .collect(joining(", "))))
                         .toList());
     }
 
     /// Formats a fact about a real system with links to its sources: `raft.go, line 862`.
-    private static String fact(Preset.Fact fact) {
+    private static String formatFact(Preset.Fact fact) {
         return fact.what()
                 + fact.lines().stream()
                         .map(line -> {
@@ -343,7 +357,9 @@ public final class ReferencePages {
                         List.of("Rule", "Requirement"),
                         LintRule.all().stream()
                                 .map(rule ->
-                                        List.of(code(rule.name()), definition(rule.getClass())))
+                                        List.of(
+                                                inlineCode(rule.name()),
+                                                definition(rule.getClass())))
                                 .toList()));
     }
 
@@ -373,7 +389,7 @@ public final class ReferencePages {
 
     private static List<String> scenario(Source source) {
         return List.of(
-                code(source.name()),
+                inlineCode(source.name()),
                 new ScenarioParser().parse(source, Map.of()).about().orElse(""));
     }
 
@@ -382,7 +398,7 @@ public final class ReferencePages {
         return definition == null ? "" : definition.value();
     }
 
-    private static String code(String name) {
+    private static String inlineCode(String name) {
         return "`" + name + "`";
     }
 }

@@ -101,7 +101,8 @@ final class ReplayCommand implements Callable<Integer> {
         var expected = expected(meant.fingerprint());
         var err = spec.commandLine().getErr();
         Replay replay;
-        try (var watch = new Watch(meant.scenario().phases().end(), err, progress.gauge())) {
+        try (var watch =
+                new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
             replay = debug.replay(meant.scenario(), meant.command(), watch, err);
             if (watch.isInterrupted() || replay.wasTerminated()) {
                 watch.silence();
@@ -171,7 +172,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
         }
         replay.dumps().forEach(dump -> ThreadDumps.print(dump, out));
-        run.failure().ifPresent(broken -> out.println(Printable.of(broken.getMessage())));
+        run.failure().ifPresent(broken -> out.println(Printable.sanitize(broken.getMessage())));
         out.println(
                 Kind.name(run.result().verdict().answer())
                         + ", fingerprint "
@@ -187,7 +188,7 @@ final class ReplayCommand implements Callable<Integer> {
                 .filter(entry -> from == null || !entry.time().isBefore(SimTime.of(from)))
                 .filter(entry -> to == null || !entry.time().isAfter(SimTime.of(to)))
                 .flatMap(entry ->
-                        Narration.inLog(entry.what()).map(said -> new Line(entry, said)).stream());
+                        Narration.forLog(entry.what()).map(said -> new Line(entry, said)).stream());
     }
 
     private String json(
@@ -207,7 +208,7 @@ final class ReplayCommand implements Callable<Integer> {
         return (debug.hasDumps()
                         ? object.with("dumps", replay.dumps().stream().map(ThreadDumps::json))
                         : object)
-                .text();
+                .toIndentedJson();
     }
 
     private static JsonObject json(Line line) {

@@ -44,7 +44,7 @@ final class Results {
     /// Has the list of all results know of new ones. Without it, they are there all the same.
     static void list(Path folder, PrintWriter err) {
         try {
-            ResultsIndex.renew(folder);
+            ResultsIndex.regenerate(folder);
         } catch (IOException e) {
             err.println("faultline: cannot add these results to out/index.html: " + e.getMessage());
         }

@@ -82,31 +82,31 @@ final class RunCommand implements Callable<Integer> {
         var scenario = (seed == null ? read : read.withSeed(seed)).drawn();
         var replay = "./faultline run " + source.arguments() + " --seed " + scenario.seed();
         var err = spec.commandLine().getErr();
-        if (folder != null && CampaignDirectory.isOne(folder)) {
+        if (folder != null && CampaignDirectory.isCampaignDirectory(folder)) {
             throw new UsageException(
                     folder
                             + " contains the runs of a search, sweep or tuning; choose another"
                             + " directory with --out");
         }
         Results.prepare(folder == null ? Results.folder(scenario.name()) : folder);
-        var gauge = progress.gauge();
+        var gauge = progress.progressStyle();
         var build = BuildManifest.of(Stream.of(scenario));
-        try (var _ = folder == null ? null : DirectoryLock.of(folder);
+        try (var _ = folder == null ? null : DirectoryLock.acquire(folder);
                 var watch = new Watch(scenario.phases().end(), err, gauge)) {
             var run =
-                    BaselineFailure.compared(
+                    BaselineFailure.withBaselineNote(
                             read.withSeed(scenario.seed()),
                             Run.of(scenario, replay, Version.text(), watch),
                             calm -> Run.of(calm, replay, Version.text(), watch));
             watch.writes();
             if (!json) {
-                if (gauge == ProgressStyle.BAR && !Terminal.showsOutput()) {
+                if (gauge == ProgressStyle.BAR && !Terminal.showsOutputImmediately()) {
                     watch.silence(); // or else the summary could come to stand behind the bar
                 }
                 watch.aside(() -> print(summary(run)));
             }
             // It depends on the machine, so it belongs to neither standard output nor the results.
-            var uncharged = CpuCalibration.uncharged(run.remains().cpu());
+            var uncharged = CpuCalibration.unchargedCpuWarning(run.remains().cpu());
             if (uncharged.isPresent()) {
                 watch.aside(() -> err.println("  note  cpu: " + uncharged.get()));
             }
@@ -120,7 +120,7 @@ final class RunCommand implements Callable<Integer> {
             if (json) {
                 print(Files.readString(results.resolve("result.json")));
             }
-            progress.hint("results: " + results.resolve("report.html"));
+            progress.printHint("results: " + results.resolve("report.html"));
             if (watch.isInterrupted()) {
                 return Exit.INTERRUPTED;
             }
@@ -128,8 +128,10 @@ final class RunCommand implements Callable<Integer> {
                     .ifPresent(start ->
                             err.println(
                                     written.places()
-                                            .near("programs." + start.program() + ".main")
-                                            .problem(Quantity.inMilliseconds(start.sentence()))));
+                                            .nearestPosition(
+                                                    "programs." + start.program() + ".main")
+                                            .problem(
+                                                    Quantity.inMilliseconds(start.description()))));
             run.limitation().ifPresent(check -> err.println("faultline: " + check.finding()));
             hint(run, results);
             return run.failure().map(this::brokenDown).orElse(exitCode(run));
@@ -156,9 +158,9 @@ final class RunCommand implements Callable<Integer> {
     /// run.
     private String summary(Run run) throws IOException {
         var text = new StringBuilder();
-        boolean colour = !noColor && Terminal.OURS.colours().enabled();
+        boolean colour = !noColor && Terminal.CURRENT.colours().enabled();
         new TextSummary(colour).print(run.result(), text);
-        return Launcher.reproducing(Path.of(""), text.toString());
+        return Launcher.rewriteReproduceLines(Path.of(""), text.toString());
     }
 
     private void print(String text) {
@@ -184,10 +186,10 @@ final class RunCommand implements Callable<Integer> {
     private void hint(Run run, Path results) throws IOException {
         boolean violated = run.result().verdict().answer() == Answer.VIOLATED;
         if (violated && run.failure().isEmpty()) {
-            progress.next("explain", source.arguments(results));
+            progress.suggestCommand("explain", source.arguments(results));
         }
         if (violated || run.failure().isPresent()) {
-            progress.next("shrink", source.arguments(results));
+            progress.suggestCommand("shrink", source.arguments(results));
         }
     }
 

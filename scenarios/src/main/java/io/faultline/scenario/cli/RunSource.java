@@ -73,7 +73,7 @@ final class RunSource {
                 return false;
             }
             var madeBy = before.orElseThrow().madeBy();
-            if (madeBy.isAll(Version.text())) {
+            if (madeBy.isOnlyVersion(Version.text())) {
                 err.println(
                         "faultline: the rerun diverged: its fingerprint is %s; expected %s"
                                 .formatted(today.fingerprint(), fingerprint().get()));
@@ -101,9 +101,9 @@ final class RunSource {
                 var stored = MachineManifest.in(before.get().scenario().resolveSibling(""));
                 if (stored.isPresent()) {
                     stored.get()
-                            .changesIn(MachineManifest.of(today.get()))
+                            .describeChanges(MachineManifest.of(today.get()))
                             .ifPresent(it -> err.println("faultline: the machine differs: " + it));
-                } else if (!before.get().madeBy().isAll(Version.text())) {
+                } else if (!before.get().madeBy().isOnlyVersion(Version.text())) {
                     err.println(
                             "faultline: these results have no machine.json; versions that do not"
                                     + " write it run the seeds of native programs differently");
@@ -126,7 +126,7 @@ final class RunSource {
     /// The passing runs of the search that was named, or that contains what was named.
     PassingRuns passingRuns() throws IOException {
         return new File(source.name()).exists()
-                ? CampaignDirectory.passingRunsAround(Path.of(source.name()))
+                ? CampaignDirectory.passingRunsFor(Path.of(source.name()))
                 : new PassingRuns();
     }
 
@@ -162,7 +162,7 @@ final class RunSource {
     private Meant recorded(Recorded run) {
         var err = spec.commandLine().getErr();
         run.remark().ifPresent(remark -> err.println("faultline: " + remark));
-        if (!run.madeBy().isAll(Version.text())) {
+        if (!run.madeBy().isOnlyVersion(Version.text())) {
             err.println(
                     "faultline: these results come from faultline %s, but this is %s"
                             .formatted(run.madeBy(), Version.text()));
@@ -191,8 +191,8 @@ final class RunSource {
     private static Map<String, String> formerDefaults(Recorded run, Scenario scenario) {
         var settings = new LinkedHashMap<String, String>();
         if (!scenario.system().isBlackBox()
-                || run.madeBy().isAll(Version.text())
-                || !run.madeBy().precedeOneSwarm()) {
+                || run.madeBy().isOnlyVersion(Version.text())
+                || !run.madeBy().precedeUnifiedSwarm()) {
             return settings;
         }
         scenario.swarm()
@@ -221,7 +221,8 @@ final class RunSource {
     private static Optional<String> changes(Recorded run, Scenario scenario) {
         try {
             return BuildManifest.in(run.scenario().resolveSibling(""))
-                    .flatMap(stored -> stored.changesIn(BuildManifest.of(Stream.of(scenario))));
+                    .flatMap(stored ->
+                            stored.describeChanges(BuildManifest.of(Stream.of(scenario))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -75,7 +75,7 @@ final class ScenarioCommand implements Runnable {
         var out = spec.commandLine().getOut();
         var text =
                 resolved
-                        ? ScenarioPathRewriter.into(
+                        ? ScenarioPathRewriter.toRelative(
                                 Path.of(""), ScenarioWriter.write(source.read()))
                         : source.text();
         if (page == null) {
@@ -102,7 +102,7 @@ final class ScenarioCommand implements Runnable {
                     String name) {
         var out = spec.commandLine().getOut();
         if (name != null) {
-            out.print(UsageException.ifInvalid(() -> Presets.text(name)));
+            out.print(UsageException.wrapInvalidArgument(() -> Presets.text(name)));
             return Exit.OK;
         }
         var lines = Presets.names().stream().map(it -> List.of(it, Presets.named(it).about()));

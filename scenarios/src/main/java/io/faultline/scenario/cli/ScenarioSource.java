@@ -140,7 +140,8 @@ final class ScenarioSource {
         if (hasClassPath()) {
             try {
                 boolean isOfEnvironment = classPath.equals(System.getenv(ENVIRONMENT));
-                ClassPath.of(classPath, isOfEnvironment ? ENVIRONMENT : "--class-path").use();
+                ClassPath.of(classPath, isOfEnvironment ? ENVIRONMENT : "--class-path")
+                        .installAsContextLoader();
             } catch (IllegalArgumentException e) {
                 throw new UsageException(e);
             }

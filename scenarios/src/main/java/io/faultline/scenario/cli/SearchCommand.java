@@ -183,14 +183,14 @@ final class SearchCommand implements Callable<Integer> {
                         recheck,
                         runTimeout(scenario),
                         guided);
-        if (engines.areElsewhere()) {
-            return engines.runElsewhere();
+        if (engines.needsSparkSubmit()) {
+            return engines.runViaSparkSubmit();
         }
         var here = jobs.engine();
-        campaigns.isOf(List.of(scenario));
-        var folder = campaigns.folder(CampaignDirectory.Kind.SEARCH, scenario.name());
+        campaigns.recordBuild(List.of(scenario));
+        var folder = campaigns.resultsDirectory(CampaignDirectory.Kind.SEARCH, scenario.name());
         try (var engine = engines.engine(jobs, here);
-                var log = shards.open(campaigns, folder, plan.text(Version.text()))) {
+                var log = shards.openLog(campaigns, folder, plan.text(Version.text()))) {
             remarkOnOthers(plan, folder, log);
             var baseline = baseline(plan, here, folder.path());
             var files = new GuidedScenarios(written, folder.path());
@@ -201,15 +201,15 @@ final class SearchCommand implements Callable<Integer> {
     /// Runs programs without faults, and writes that scenario if it fails.
     private Optional<BaselineFailure> baseline(Search.Plan plan, LocalEngine here, Path results)
             throws IOException {
-        var file = results.resolve(BaselineFailure.FILE);
+        var file = results.resolve(BaselineFailure.SCENARIO_FILE);
         var baseline = Optional.<BaselineFailure>empty();
         if (BaselineFailure.appliesTo(plan.scenario())) {
-            progress.hint("running once without faults");
-            baseline = BaselineFailure.failure(plan.scenario(), here, plan.timeout());
+            progress.printHint("running once without faults");
+            baseline = BaselineFailure.detect(plan.scenario(), here, plan.timeout());
         }
         if (baseline.isPresent()) {
             var text = ScenarioWriter.write(baseline.get().scenario());
-            WholeFile.write(file, ScenarioPathRewriter.into(results, text));
+            WholeFile.write(file, ScenarioPathRewriter.toRelative(results, text));
         } else {
             Files.deleteIfExists(file);
         }
@@ -229,7 +229,7 @@ final class SearchCommand implements Callable<Integer> {
         var plan = search.plan();
         long earlier = log.size(plan.seeds());
         long start = System.nanoTime();
-        var version = folder.madeBy().toString();
+        var version = folder.versionStamp().toString();
         var failures = new FailureResults(files, Version.text());
         boolean isBlackBox = plan.scenario().system().isBlackBox();
         var timelines =
@@ -244,22 +244,22 @@ final class SearchCommand implements Callable<Integer> {
         var machine = new MachineLog();
         here.showTo((record, run) -> {
             machine.add(run);
-            timelines.look(record, run);
+            timelines.writeIfFirstFailure(record, run);
         });
         var campaign = new Campaign(search, log, engine, plan.budget());
         return campaigns.run(
                 campaign,
                 folder,
                 progress,
-                () -> howFar(search, earlier, campaign.made(), System.nanoTime() - start),
-                words -> search.page(version, words, folder.path()),
+                () -> howFar(search, earlier, campaign.executedRuns(), System.nanoTime() - start),
+                words -> search.interimReportHtml(version, words, folder.path()),
                 () -> {
                     var found = new SearchReport(search, campaign.ending().orElseThrow(), version);
-                    timelines.keep(found);
+                    timelines.retainReported(found);
                     files.write(found);
                     machine.write(folder.path(), earlier > 0);
                     if (isBlackBox && !here.isInterrupted()) {
-                        failures.complete(
+                        failures.writeMissingResults(
                                 found,
                                 search.passingRuns(),
                                 here,
@@ -276,12 +276,12 @@ final class SearchCommand implements Callable<Integer> {
                     record.guidance().isPresent()
                             ? "./faultline run " + source.arguments(place.resolve("scenario.yaml"))
                             : run.result().replay();
-            campaigns.aside(() -> {
-                progress.hint(
+            campaigns.printAboveProgress(() -> {
+                progress.printHint(
                         "seed %s: %s (not yet confirmed in a fresh JVM)"
                                 .formatted(record.seed(), record.signature()));
-                progress.hint("  report:    " + place.resolve("report.html"));
-                progress.hint("  reproduce: " + Launcher.in(Path.of(""), command));
+                progress.printHint("  report:    " + place.resolve("report.html"));
+                progress.printHint("  reproduce: " + Launcher.in(Path.of(""), command));
             });
         }
     }
@@ -293,7 +293,7 @@ final class SearchCommand implements Callable<Integer> {
         return new CampaignOptions.Written(
                 json
                         ? report.json()
-                        : Launcher.reproducing(
+                        : Launcher.rewriteReproduceLines(
                                 Path.of(""), report.text(Optional.of(folder.path()))),
                 () -> {
                     hint(report, folder.path());
@@ -308,12 +308,12 @@ final class SearchCommand implements Callable<Integer> {
             if (report.baseline().isEmpty()
                     && !guided
                     && GuidedPlanner.appliesTo(report.plan().scenario())) {
-                progress.hint("to aim faults at what the programs do, add --guided");
+                progress.printHint("to aim faults at what the programs do, add --guided");
             }
             if (report.baseline().isPresent()) {
-                progress.next(
+                progress.suggestCommand(
                         report.hasFailures() ? "explain" : "run",
-                        source.arguments(results.resolve(BaselineFailure.FILE)));
+                        source.arguments(results.resolve(BaselineFailure.SCENARIO_FILE)));
             }
             return;
         }
@@ -325,10 +325,10 @@ final class SearchCommand implements Callable<Integer> {
                         ? source.arguments(results.resolve(SearchReport.file(first.getValue())))
                         : failure;
         if (report.exitCode() != Exit.INTERNAL) {
-            progress.next("explain", simplest);
+            progress.suggestCommand("explain", simplest);
         }
         if (!shrink) {
-            progress.next("shrink", failure);
+            progress.suggestCommand("shrink", failure);
         }
     }
 
@@ -363,7 +363,7 @@ final class SearchCommand implements Callable<Integer> {
                     "search requires seeds, as in --seeds 1..1000, or a time limit, as in --budget"
                             + " 10m");
         }
-        var part = shards.part(seeds == null ? Seeds.ENDLESS : seeds);
+        var part = shards.selectSeeds(seeds == null ? Seeds.ENDLESS : seeds);
         return guided ? inBlocks(part) : part;
     }
 
@@ -373,11 +373,12 @@ final class SearchCommand implements Callable<Integer> {
                     "--guided requires one range of seeds, as in --seeds 1..1000; got "
                             + part.part(1, 1));
         }
-        var blocks = part.inBlocksOf(GuidedRounds.BLOCK);
+        var blocks = part.inBlocksOf(GuidedRounds.SEEDS_PER_CORPUS);
         if (blocks.count() == 0) {
             throw new UsageException(
                     "with --guided, each shard runs blocks of %s seeds, so none of %s is left for shard %s; use more seeds or fewer shards"
-                            .formatted(GuidedRounds.BLOCK, part.part(1, 1), part.part()));
+                            .formatted(
+                                    GuidedRounds.SEEDS_PER_CORPUS, part.part(1, 1), part.part()));
         }
         return blocks;
     }
@@ -416,7 +417,7 @@ final class SearchCommand implements Callable<Integer> {
         double rate = made / Math.max(1e-9, nanos / 1e9);
         boolean endless = of == Long.MAX_VALUE;
         long failures = search.failures();
-        int signatures = search.signatures();
+        int signatures = search.signatureCount();
         var json =
                 String.format(
                         Locale.ROOT,

@@ -36,7 +36,7 @@ final class SeedShardOptions {
     private List<Path> merged = new ArrayList<>();
 
     /// Returns the subset of the seeds that this machine runs.
-    Seeds part(Seeds all) {
+    Seeds selectSeeds(Seeds all) {
         if (shard == null) {
             return all;
         }
@@ -55,13 +55,13 @@ final class SeedShardOptions {
     /// Starts or resumes a campaign, and imports the runs of the `--merge` directories.
     ///
     /// @param plan everything that the runs depend on, except their seeds
-    RunLog open(CampaignOptions campaigns, CampaignDirectory folder, String plan)
+    RunLog openLog(CampaignOptions campaigns, CampaignDirectory folder, String plan)
             throws IOException {
-        check(folder.path());
+        checkMergeDirectories(folder.path());
         for (var path : merged) {
             campaigns.check(new CampaignDirectory(path, folder.kind()), plan);
         }
-        var log = campaigns.open(folder, plan);
+        var log = campaigns.openLog(folder, plan);
         try {
             for (var path : merged) {
                 var part = new CampaignDirectory(path, folder.kind());
@@ -69,7 +69,7 @@ final class SeedShardOptions {
                     log.append(other);
                 }
                 FirstFailureReports.copy(path, folder.path());
-                folder.add(part.madeBy());
+                folder.recordVersions(part.versionStamp());
             }
             return log;
         } catch (IllegalArgumentException e) {
@@ -79,7 +79,7 @@ final class SeedShardOptions {
     }
 
     /// Validates the `--merge` directories before the output directory is cleared.
-    private void check(Path results) throws IOException {
+    private void checkMergeDirectories(Path results) throws IOException {
         for (var path : merged) {
             if (!Files.exists(path)) {
                 throw new UsageException("--merge must name an existing directory; got " + path);

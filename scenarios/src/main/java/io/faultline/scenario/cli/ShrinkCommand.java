@@ -90,11 +90,11 @@ final class ShrinkCommand implements Callable<Integer> {
 
         var engine = jobs.engine();
         var runs = new AtomicInteger();
-        try (var _ = DirectoryLock.of(results);
+        try (var _ = DirectoryLock.acquire(results);
                 var ticker =
                         new Ticker(
                                 err,
-                                progress.gauge(),
+                                progress.progressStyle(),
                                 () ->
                                         HowFar.of(
                                                 "shrink " + Quantity.count(runs.get(), "run"),
@@ -115,11 +115,14 @@ final class ShrinkCommand implements Callable<Integer> {
             var file = report.write(results);
             Results.list(results, err);
             ticker.silence();
-            out.print(json ? report.json() : Launcher.reproducing(Path.of(""), text(report, file)));
+            out.print(
+                    json
+                            ? report.json()
+                            : Launcher.rewriteReproduceLines(Path.of(""), text(report, file)));
             out.flush();
-            progress.hint("results: " + file.resolveSibling("shrunk.html"));
+            progress.printHint("results: " + file.resolveSibling("shrunk.html"));
             if (meant.scenario().system().isBlackBox() && first.failure().isEmpty()) {
-                progress.next("explain", source.arguments(file));
+                progress.suggestCommand("explain", source.arguments(file));
             }
             return ticker.isInterrupted() ? Exit.INTERRUPTED : Exit.OK;
         } catch (IllegalArgumentException e) {

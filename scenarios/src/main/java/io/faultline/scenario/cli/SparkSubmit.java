@@ -29,7 +29,7 @@ record SparkSubmit(Optional<String> master) {
     private static final int MEGABYTE = 1 << 20;
 
     /// Whether the relaunch has already happened, so that Spark's classes are available.
-    static boolean isOver() {
+    static boolean isRelaunched() {
         return SparkSubmit.class.getClassLoader().getResource("org/apache/spark/SparkContext.class")
                 != null;
     }
@@ -44,7 +44,7 @@ record SparkSubmit(Optional<String> master) {
         var builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         try {
-            return exitCode(builder.start());
+            return awaitExit(builder.start());
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "--engine spark requires Apache Spark 4.2 or later: set SPARK_HOME to its"
@@ -56,7 +56,7 @@ record SparkSubmit(Optional<String> master) {
 
     /// Waits for the child. Ctrl-C reaches both processes, so this one ignores it while the child
     /// writes its partial results.
-    private static int exitCode(Process process) {
+    private static int awaitExit(Process process) {
         SignalHandlers.handle("INT", () -> {});
         SignalHandlers.handle("TERM", process::destroy);
         while (true) {
@@ -79,18 +79,21 @@ record SparkSubmit(Optional<String> master) {
                         "--driver-memory",
                         Runtime.getRuntime().maxMemory() / MEGABYTE + "m",
                         "--driver-java-options",
-                        options(),
+                        jvmOptions(),
                         jar.toString()));
         return command;
     }
 
     /// Returns the JVM options that the launcher script and the jar's manifest normally supply.
-    private static String options() {
+    private static String jvmOptions() {
         return Stream.concat(
                         Stream.of(
                                 "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
                                 "-Djava.awt.headless=true"),
-                        Stream.of(Launcher.HOME, Launcher.COMMAND, Terminal.PROPERTY)
+                        Stream.of(
+                                        Launcher.HOME_PROPERTY,
+                                        Launcher.COMMAND_PROPERTY,
+                                        Terminal.STDERR_TERMINAL_PROPERTY)
                                 .filter(name -> System.getProperty(name) != null)
                                 .map(name -> "\"-D" + name + "=" + System.getProperty(name) + "\""))
                 .collect(Collectors.joining(" "));
@@ -98,7 +101,7 @@ record SparkSubmit(Optional<String> master) {
 
     /// Finds the jar: the running one, or one in the installation or the build output.
     private static Path jar() throws IOException {
-        var home = Path.of(System.getProperty(Launcher.HOME, "")).toAbsolutePath();
+        var home = Path.of(System.getProperty(Launcher.HOME_PROPERTY, "")).toAbsolutePath();
         return Stream.of(
                         Catalogue.program(),
                         home.resolve(JAR),

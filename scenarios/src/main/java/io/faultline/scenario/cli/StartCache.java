@@ -34,11 +34,11 @@ import java.util.Optional;
 record StartCache(Path file, Path jar) {
 
     private static final String FILE = "faultline.cache";
-    private static final String REHEARSAL = "faultline.rehearsal";
+    private static final String TRAINING_PROPERTY = "faultline.rehearsal";
     private static final String SCENARIO = "three-regions";
 
     /// Only validated, so that the training run needs no worker JVM.
-    private static final String PROGRAMS =
+    private static final String PROGRAMS_SCENARIO =
             """
             apiVersion: faultline/v2
             name: programs
@@ -50,9 +50,9 @@ record StartCache(Path file, Path jar) {
             """
                     .formatted(Main.class.getName());
 
-    private static final String WITH_WORKERS = "faultline.rehearsal.workers";
+    private static final String WITH_WORKERS_PROPERTY = "faultline.rehearsal.workers";
 
-    private static final String TRAINING =
+    private static final String TRAINING_SCENARIO =
             """
             apiVersion: faultline/v2
             name: training
@@ -76,7 +76,7 @@ record StartCache(Path file, Path jar) {
             "shell: { command: [bash, -c, 'while sleep 1; do date | tee -a log"
                     + " >/dev/tcp/server/8080; sync log; done'], restartAfter: 1s }";
 
-    private static final String NATIVE_TRAINING =
+    private static final String NATIVE_TRAINING_SCENARIO =
             """
             apiVersion: faultline/v2
             name: training
@@ -89,21 +89,21 @@ record StartCache(Path file, Path jar) {
                     .formatted(NATIVE_PROGRAM);
 
     /// Returns the configured cache, if any. CI gets none, since it would not survive the job.
-    static Optional<StartCache> ours() {
+    static Optional<StartCache> configured() {
         var file = System.getProperty(FILE, "");
         var jar = System.getProperty("java.class.path");
-        return file.isEmpty() || Terminal.OURS.isBuildServer() || jar.contains(File.pathSeparator)
+        return file.isEmpty() || Terminal.CURRENT.isCi() || jar.contains(File.pathSeparator)
                 ? Optional.empty()
                 : Optional.of(new StartCache(Path.of(file), Path.of(jar)));
     }
 
     /// Whether this process only runs to fill the cache.
-    static boolean isRehearsal() {
-        return Boolean.getBoolean(REHEARSAL);
+    static boolean isTrainingRun() {
+        return Boolean.getBoolean(TRAINING_PROPERTY);
     }
 
     /// Performs the training run: runs, checks and searches a scenario in a temporary directory.
-    static int rehearse() {
+    static int runTraining() {
         try {
             var folder = Files.createTempDirectory("faultline-");
             try {
@@ -115,11 +115,12 @@ record StartCache(Path file, Path jar) {
                 Main.run(nowhere, nowhere, "check", SCENARIO);
                 var search = folder.resolve("search").toString();
                 Main.run(nowhere, nowhere, "search", SCENARIO, "--seeds=1..2", "--out", search);
-                var programs = Files.writeString(folder.resolve("programs.yaml"), PROGRAMS);
+                var programs =
+                        Files.writeString(folder.resolve("programs.yaml"), PROGRAMS_SCENARIO);
                 Main.run(nowhere, nowhere, "check", programs.toString());
                 new ResultsIndex(folder).write();
-                if (Boolean.getBoolean(WITH_WORKERS)) {
-                    rehearsePrograms(Files.createDirectory(folder.resolve("training")), nowhere);
+                if (Boolean.getBoolean(WITH_WORKERS_PROPERTY)) {
+                    trainOnPrograms(Files.createDirectory(folder.resolve("training")), nowhere);
                 }
                 return code;
             } finally {
@@ -130,23 +131,24 @@ record StartCache(Path file, Path jar) {
         }
     }
 
-    private static void rehearsePrograms(Path folder, PrintWriter nowhere) throws IOException {
+    private static void trainOnPrograms(Path folder, PrintWriter nowhere) throws IOException {
         var server = TrainingServer.class;
         Files.createSymbolicLink(
                 folder.resolve("classes"), BundledClasses.extract(server, server.getPackageName()));
         var text =
-                TRAINING.formatted(
-                        server.getName(), Supervisor.obstacle().isEmpty() ? NATIVE_PROGRAM : "");
+                TRAINING_SCENARIO.formatted(
+                        server.getName(),
+                        Supervisor.unsupportedReason().isEmpty() ? NATIVE_PROGRAM : "");
         var file = Files.writeString(folder.resolve("training.yaml"), text);
-        WorkerImage.ours().orElseThrow().build(Sketch.of(Source.of(file)).scenario());
+        WorkerImage.forCurrentBuild().orElseThrow().build(Sketch.of(Source.of(file)).scenario());
         var out = folder.resolve("out").toString();
         Main.run(nowhere, nowhere, "run", file.toString(), "--out", out);
-        WorkerBypass.open();
+        WorkerBypass.allowNextRun();
         Main.run(
                 nowhere,
                 nowhere,
                 "run",
-                Files.writeString(file, NATIVE_TRAINING).toString(),
+                Files.writeString(file, NATIVE_TRAINING_SCENARIO).toString(),
                 "--out",
                 out);
     }
@@ -155,17 +157,18 @@ record StartCache(Path file, Path jar) {
     /// are ignored, because the cache is optional.
     ///
     /// @return the process that creates it
-    Optional<Process> renew() {
+    Optional<Process> rebuildIfStale() {
         try {
             var made = file.resolveSibling(file.getFileName() + ".for");
-            var now = circumstances();
-            boolean withWorkers = WorkerImage.ours().filter(WorkerImage::reserve).isPresent();
+            var now = cacheKey();
+            boolean withWorkers =
+                    WorkerImage.forCurrentBuild().filter(WorkerImage::reserve).isPresent();
             if (!withWorkers && Files.exists(made) && Files.readString(made).equals(now)) {
                 return Optional.empty();
             }
             deleteEarlierCaches();
             Files.writeString(made, now);
-            return Optional.of(rehearsal(withWorkers).start());
+            return Optional.of(trainingProcess(withWorkers).start());
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -181,7 +184,7 @@ record StartCache(Path file, Path jar) {
         }
     }
 
-    private String circumstances() throws IOException {
+    private String cacheKey() throws IOException {
         return String.join(
                 "\n",
                 System.getProperty("java.home"),
@@ -193,7 +196,7 @@ record StartCache(Path file, Path jar) {
     /// The cache also records which methods were compiled at which tier, and a later JVM compiles
     /// them at that tier at once. Tier 2 keeps invocation counters, so C2 can still recompile hot
     /// methods in a long run; at tier 1 they would stay slow permanently.
-    private ProcessBuilder rehearsal(boolean withWorkers) {
+    private ProcessBuilder trainingProcess(boolean withWorkers) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ProcessBuilder(
                         List.of(
@@ -204,8 +207,8 @@ record StartCache(Path file, Path jar) {
                                 "-Djdk.reflect.useNativeAccessorOnly=true",
                                 "-XX:AOTCacheOutput=" + file,
                                 "-Djava.awt.headless=true",
-                                "-D" + REHEARSAL + "=true",
-                                "-D" + WITH_WORKERS + "=" + withWorkers,
+                                "-D" + TRAINING_PROPERTY + "=true",
+                                "-D" + WITH_WORKERS_PROPERTY + "=" + withWorkers,
                                 "-jar",
                                 jar.toString(),
                                 "run"))

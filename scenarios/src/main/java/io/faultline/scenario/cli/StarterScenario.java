@@ -12,7 +12,7 @@ import java.util.Optional;
 record StarterScenario(String name, Optional<String> like, int shards, int machines, int zones) {
 
     /// The length of a node or zone outage, many times the detector's timeout.
-    private static final Duration DOWN = Duration.ofMinutes(1);
+    private static final Duration OUTAGE_DURATION = Duration.ofMinutes(1);
 
     StarterScenario {
         if (shards < 1 || machines < 1 || zones < 1) {
@@ -48,10 +48,10 @@ record StarterScenario(String name, Optional<String> like, int shards, int machi
                         .formatted(command, name);
         return header
                 + like.map(preset -> new PresetScenario(this, preset, Deployment.of(preset)).text())
-                        .orElseGet(this::withoutPreset);
+                        .orElseGet(this::textWithoutPreset);
     }
 
-    private String withoutPreset() {
+    private String textWithoutPreset() {
         return """
         about: nodes pause briefly, and one crashes%s
         topology:
@@ -82,11 +82,11 @@ record StarterScenario(String name, Optional<String> like, int shards, int machi
                         machines,
                         zones,
                         timeouts(),
-                        Durations.print(DOWN.multipliedBy(zones > 1 ? 5 : 3)),
-                        Durations.print(DOWN.multipliedBy(2)),
-                        Durations.print(DOWN.dividedBy(2)),
-                        Durations.print(DOWN),
-                        zones > 1 ? zone() : "");
+                        Durations.print(OUTAGE_DURATION.multipliedBy(zones > 1 ? 5 : 3)),
+                        Durations.print(OUTAGE_DURATION.multipliedBy(2)),
+                        Durations.print(OUTAGE_DURATION.dividedBy(2)),
+                        Durations.print(OUTAGE_DURATION),
+                        zones > 1 ? zoneOutageYaml() : "");
     }
 
     private static String timeouts() {
@@ -99,12 +99,14 @@ record StarterScenario(String name, Optional<String> like, int shards, int machi
         """;
     }
 
-    private static String zone() {
+    private static String zoneOutageYaml() {
         return """
           - at: %s
             for: %s
             zone-outage: { zones: [z1] }
         """
-                .formatted(Durations.print(DOWN.multipliedBy(3)), Durations.print(DOWN));
+                .formatted(
+                        Durations.print(OUTAGE_DURATION.multipliedBy(3)),
+                        Durations.print(OUTAGE_DURATION));
     }
 }

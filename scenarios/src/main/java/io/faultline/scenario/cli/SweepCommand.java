@@ -64,20 +64,21 @@ final class SweepCommand extends CellsCommand {
         if (cells.isEmpty()) {
             return Exit.INVALID_SCENARIO;
         }
-        var plan = cells.get().with(shards.part(cells.get().seeds()));
+        var plan = cells.get().withSeeds(shards.selectSeeds(cells.get().seeds()));
         return run(CampaignDirectory.Kind.SWEEP, scenario, plan, shards, log -> sweep(plan, log));
     }
 
     private Work sweep(ParameterSweep.Plan plan, RunLog log) {
         return new Work(
                 new ParameterSweep(plan),
-                plan.done(log),
+                plan.completedRuns(log),
                 runs -> howFar(runs, plan.size()),
-                (_, version, words) -> new SweepReport(plan, log, version).page(Optional.of(words)),
+                (_, version, words) -> new SweepReport(plan, log, version).html(Optional.of(words)),
                 (_, folder) -> {
-                    var report = new SweepReport(plan, log, folder.madeBy().toString());
+                    var report = new SweepReport(plan, log, folder.versionStamp().toString());
                     folder.write(report, samples);
-                    return written(report::json, report::text, report.worst(), Exit.OK);
+                    return commandOutput(
+                            report::json, report::text, report.worstBrokenRun(), Exit.OK);
                 });
     }
 

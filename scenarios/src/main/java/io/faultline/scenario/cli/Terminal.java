@@ -11,20 +11,20 @@ import java.util.Map;
 record Terminal(Map<String, String> environment) {
 
     /// The system property that specifies whether standard error is a terminal.
-    static final String PROPERTY = "faultline.terminal";
+    static final String STDERR_TERMINAL_PROPERTY = "faultline.terminal";
 
     /// The terminal of this process.
-    static final Terminal OURS = new Terminal(System.getenv());
+    static final Terminal CURRENT = new Terminal(System.getenv());
 
     /// Whether a line on standard error can be redrawn. Java cannot tell whether that stream is a
     /// terminal, so the launcher script passes a property; without it, the console decides. CI is
     /// excluded because it logs every redraw even when it provides a terminal.
-    boolean rewrites() {
-        return isTerminal() && !isDumb() && !isBuildServer();
+    boolean canRedrawLine() {
+        return isTerminal() && !isDumb() && !isCi();
     }
 
     /// Whether standard output is displayed immediately. A pipe, such as to `tee`, may delay it.
-    static boolean showsOutput() {
+    static boolean showsOutputImmediately() {
         var console = System.console();
         return console != null && console.isTerminal();
     }
@@ -35,8 +35,8 @@ record Terminal(Map<String, String> environment) {
     }
 
     private static boolean isTerminal() {
-        var said = System.getProperty(PROPERTY);
-        return said == null ? showsOutput() : Boolean.parseBoolean(said);
+        var said = System.getProperty(STDERR_TERMINAL_PROPERTY);
+        return said == null ? showsOutputImmediately() : Boolean.parseBoolean(said);
     }
 
     private boolean isDumb() {
@@ -44,7 +44,7 @@ record Terminal(Map<String, String> environment) {
     }
 
     /// Whether this is a CI job, according to the conventional `CI` variable.
-    boolean isBuildServer() {
+    boolean isCi() {
         var said = environment.getOrDefault("CI", "");
         return !said.isEmpty() && !said.equalsIgnoreCase("false");
     }

@@ -13,11 +13,11 @@ import java.nio.charset.StandardCharsets;
 /// `Writer`. Closing it leaves the writer open.
 final class TextStream extends OutputStream {
 
-    private static final int SIZE = 1 << 13;
+    private static final int BUFFER_SIZE = 1 << 13;
 
     private final Writer out;
-    private final ByteBuffer bytes = ByteBuffer.allocate(SIZE);
-    private final CharBuffer characters = CharBuffer.allocate(SIZE);
+    private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE);
+    private final CharBuffer characters = CharBuffer.allocate(BUFFER_SIZE);
     private final CharsetDecoder decoder =
             StandardCharsets.UTF_8
                     .newDecoder()

@@ -26,10 +26,10 @@ final class ThreadDumps {
             out.println();
             for (var thread : host.threads()) {
                 out.println(
-                        Printable.of(
+                        Printable.sanitize(
                                 "\"%s/%s\" %s"
                                         .formatted(host.name(), thread.name(), thread.state())));
-                thread.stack().forEach(line -> out.println("\t" + Printable.of(line)));
+                thread.stack().forEach(line -> out.println("\t" + Printable.sanitize(line)));
                 out.println();
             }
         }

@@ -49,7 +49,7 @@ final class Ticker implements AutoCloseable {
                 new GracefulShutdown(
                         PATIENCE,
                         () -> {
-                            SignalHandlers.haltNext(this::fallSilent);
+                            SignalHandlers.haltOnNextSignal(this::fallSilent);
                             interrupt.run();
                         });
         Thread.ofPlatform().daemon().start(() -> report(every));
@@ -57,17 +57,17 @@ final class Ticker implements AutoCloseable {
 
     /// Whether the program was told to end.
     boolean isInterrupted() {
-        return interruption.hasCome();
+        return interruption.isShuttingDown();
     }
 
     private void report(Duration every) {
         try {
             // People are told sooner that something goes on, since the program itself took time to
             // start.
-            if (gauge == ProgressStyle.BAR && !interruption.isOverWithin(every.dividedBy(3))) {
+            if (gauge == ProgressStyle.BAR && !interruption.awaitCommandEnd(every.dividedBy(3))) {
                 show(gauge.text(progress.get(), 0));
             }
-            for (long second = 1; !interruption.isOverWithin(every); second++) {
+            for (long second = 1; !interruption.awaitCommandEnd(every); second++) {
                 show(gauge.text(progress.get(), second));
             }
         } catch (InterruptedException e) {
@@ -105,7 +105,7 @@ final class Ticker implements AutoCloseable {
     private void erase() {
         if (visible) {
             visible = false;
-            err.print(gauge.erasure());
+            err.print(gauge.eraseSequence());
             err.flush();
         }
     }

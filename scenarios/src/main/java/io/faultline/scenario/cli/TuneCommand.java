@@ -47,15 +47,15 @@ import java.util.Optional;
 final class TuneCommand extends CellsCommand {
 
     /// A comma between the braces of a metric separates its tags.
-    private static final String BETWEEN_METRICS = ",(?![^{]*})";
+    private static final String METRIC_SEPARATOR = ",(?![^{]*})";
 
-    private static final Defaults FOR_MODELS = new Defaults(List.of("mistakes"), 20, 50);
+    private static final Defaults MODEL_DEFAULTS = new Defaults(List.of("mistakes"), 20, 50);
 
     /// A run of programs takes seconds. Ten pairs of runs can still show significance.
-    private static final Defaults FOR_PROGRAMS =
+    private static final Defaults PROGRAM_DEFAULTS =
             new Defaults(List.of("success.gap max", "error.rate"), 5, 10);
 
-    private record Defaults(List<String> minimised, int repeat, int confirm) {}
+    private record Defaults(List<String> metricsToMinimise, int repeat, int confirmationSeeds) {}
 
     @Option(
             names = "--goal",
@@ -69,7 +69,7 @@ final class TuneCommand extends CellsCommand {
     @Option(
             names = "--minimise",
             paramLabel = "METRIC",
-            split = BETWEEN_METRICS,
+            split = METRIC_SEPARATOR,
             splitSynopsisLabel = ",",
             description =
                     "The metric to minimise among the settings that meet the goals. Default:"
@@ -79,7 +79,7 @@ final class TuneCommand extends CellsCommand {
     @Option(
             names = "--maximise",
             paramLabel = "METRIC",
-            split = BETWEEN_METRICS,
+            split = METRIC_SEPARATOR,
             splitSynopsisLabel = ",",
             description = "The metric to maximise instead, such as health.ratio.")
     private List<String> maximised = new ArrayList<>();
@@ -131,48 +131,54 @@ final class TuneCommand extends CellsCommand {
     public Integer call() throws IOException {
         var scenario = scenario();
         boolean ofPrograms = Judge.frame(scenario).ofPrograms();
-        var defaults = ofPrograms ? FOR_PROGRAMS : FOR_MODELS;
+        var defaults = ofPrograms ? PROGRAM_DEFAULTS : MODEL_DEFAULTS;
         int seeds = Objects.requireNonNullElse(repeat, defaults.repeat());
-        int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirm());
+        int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirmationSeeds());
         if (freshSeeds < 2) {
             throw new UsageException("--confirm must be at least 2; got " + freshSeeds);
         }
         boolean hasCosts = !minimised.isEmpty() || ofPrograms && !maximised.isEmpty();
         var costs =
-                UsageException.ifInvalid(() -> costs(hasCosts ? minimised : defaults.minimised()));
+                UsageException.wrapInvalidArgument(
+                        () -> costs(hasCosts ? minimised : defaults.metricsToMinimise()));
         var reached =
-                UsageException.ifInvalid(() -> goals.stream().map(TuningGoal::parse).toList());
+                UsageException.wrapInvalidArgument(
+                        () -> goals.stream().map(TuningGoal::parse).toList());
         if (ofPrograms && vary.isEmpty()) {
-            throw new UsageException(nothingToVary(scenario));
+            throw new UsageException(nothingToVaryMessage(scenario));
         }
-        var today = with(Map.of());
+        var today = parseWithOverrides(Map.of());
         var system = new SystemAxes(today);
-        var derived = ofPrograms && seeds > 0 ? derive(seeds) : List.<TimeoutCandidates>of();
+        var derived =
+                ofPrograms && seeds > 0
+                        ? deriveTimeoutCandidates(seeds)
+                        : List.<TimeoutCandidates>of();
         var listed = vary.stream().map(it -> withValues(it, derived)).toList();
         var axes =
-                system.restated(
+                system.toSystemAxes(
                         axes(vary.isEmpty() ? List.of(system.defaultPath() + "=around") : listed),
-                        this::remark);
+                        this::printNote);
         var varied = cells(scenario, axes, seeds);
         if (varied.isEmpty()) {
             return Exit.INVALID_SCENARIO;
         }
         var cells = varied.get().after(today, axes, "./faultline run " + arguments());
         var confirming =
-                UsageException.ifInvalid(() -> Seeds.from(scenario.seed() + seeds, freshSeeds));
+                UsageException.wrapInvalidArgument(
+                        () -> Seeds.from(scenario.seed() + seeds, freshSeeds));
         var asked =
                 new Tuner.Plan(cells, reached, costs, confirming, thorough, ofPrograms, derived);
         var plan =
                 RecordCopier.in(
                         asked,
                         "cells",
-                        UsageException.ifInvalid(
-                                () -> MeasuredCells.of(cells, scenario, asked.figures())));
+                        UsageException.wrapInvalidArgument(
+                                () -> MeasuredCells.of(cells, scenario, asked.comparedMetrics())));
         if (emit != null) {
             WholeFile.check(emit);
         }
         if (ofPrograms) {
-            remark(
+            printNote(
                     "up to %s of the programs: %s for each of %s (--repeat), then 2 × %s (--confirm)"
                             .formatted(
                                     Quantity.count(plan.size(), "run"),
@@ -188,14 +194,14 @@ final class TuneCommand extends CellsCommand {
                 log -> tune(plan, cells, log));
     }
 
-    private List<TimeoutCandidates> derive(int seeds) {
-        return UsageException.ifInvalid(() ->
+    private List<TimeoutCandidates> deriveTimeoutCandidates(int seeds) {
+        return UsageException.wrapInvalidArgument(() ->
                 vary.stream()
                         .filter(it -> !it.contains("="))
                         .map(it ->
                                 TimeoutCandidates.measure(
                                         it,
-                                        values -> with(values).scenario(),
+                                        values -> parseWithOverrides(values).scenario(),
                                         localEngine(),
                                         seeds))
                         .toList());
@@ -215,7 +221,7 @@ final class TuneCommand extends CellsCommand {
         return all;
     }
 
-    private static String nothingToVary(Scenario scenario) {
+    private static String nothingToVaryMessage(Scenario scenario) {
         var names = scenario.params().keySet();
         return names.isEmpty()
                 ? "tune needs a setting of the programs to vary: declare it under params, write"
@@ -229,17 +235,18 @@ final class TuneCommand extends CellsCommand {
                 new Tuner(
                         plan,
                         cell ->
-                                LintRule.violations(
-                                        with(cell.number() == 0 ? Map.of() : cell.values())));
-        var written = text();
+                                LintRule.unverifiedContradictions(
+                                        parseWithOverrides(
+                                                cell.number() == 0 ? Map.of() : cell.values())));
+        var written = sourceText();
         return new Work(
                 tuning,
                 log.size(),
-                runs -> howFar(runs, plan.size()),
+                runs -> progress(runs, plan.size()),
                 (campaign, version, words) ->
-                        campaign.paused(() ->
+                        campaign.whilePaused(() ->
                                 new TuningReport(tuning, written, cells, false, version)
-                                        .page(Optional.of(words))),
+                                        .renderPage(Optional.of(words))),
                 (campaign, folder) -> write(tuning, written, cells, campaign, folder));
     }
 
@@ -252,15 +259,17 @@ final class TuneCommand extends CellsCommand {
             throws IOException {
         boolean isComplete = campaign.ending().filter(Campaign.Ending.ALL::equals).isPresent();
         var report =
-                new TuningReport(tuning, written, cells, isComplete, folder.madeBy().toString());
+                new TuningReport(
+                        tuning, written, cells, isComplete, folder.versionStamp().toString());
         report.write(folder);
-        if (emit != null && report.tuned().isPresent()) {
-            WholeFile.write(emit, report.tuned().get());
+        if (emit != null && report.tunedScenario().isPresent()) {
+            WholeFile.write(emit, report.tunedScenario().get());
         }
-        return written(report::json, report::text, tuning.fault(), report.exitCode());
+        return commandOutput(
+                report::json, report::text, tuning.firstBrokenRun(), report.exitCode());
     }
 
-    private static HowFar howFar(long runs, long of) {
+    private static HowFar progress(long runs, long of) {
         return HowFar.of(
                 runs,
                 of,

@@ -69,7 +69,7 @@ final class UpgradeCommand implements Callable<Integer> {
             return Exit.OK;
         }
         var upgrade = Upgrade.of(scenario, exact ? Same.RUNS : Same.ANSWERS);
-        upgrade.said()
+        upgrade.addedSettings()
                 .forEach((path, value) ->
                         err.println(
                                 "faultline: added %s: %s, which was the default in faultline/v1"

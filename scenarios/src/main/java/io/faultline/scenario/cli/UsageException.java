@@ -14,7 +14,7 @@ final class UsageException extends RuntimeException {
     }
 
     /// Evaluates user input, converting an `IllegalArgumentException` into a usage error.
-    static <T> T ifInvalid(Supplier<T> something) {
+    static <T> T wrapInvalidArgument(Supplier<T> something) {
         try {
             return something.get();
         } catch (IllegalArgumentException e) {

@@ -27,7 +27,7 @@ final class VersionGuard {
     /// release with a warning, unless they ran programs: the simulated host has changed since, and
     /// early releases did not record the build that they ran.
     void check(Path folder, VersionStamp there, boolean hasPrograms) {
-        if (there.isAll(Version.text())) {
+        if (there.isOnlyVersion(Version.text())) {
             return;
         }
         var said =
@@ -39,7 +39,7 @@ final class VersionGuard {
                                         : "faultline " + there,
                                 Version.text());
         if (!areMixed
-                && there.isOtherModel(Version.text())
+                && there.isDifferentBuild(Version.text())
                 && (hasPrograms || !there.areReleases())) {
             throw new UsageException(
                     said

@@ -32,12 +32,12 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true)
 final class WatchCommand implements Callable<Integer> {
 
-    private static final Duration GLANCE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// The time allowed for cleanup after Ctrl-C.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final int MOST_PORTS = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final Browser browser;
 
@@ -71,21 +71,22 @@ final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (port < 0 || port > MOST_PORTS) {
-            throw new UsageException(
-                    "--port must be between 0 and " + MOST_PORTS + "; got " + port);
+        if (port < 0 || port > MAX_PORT) {
+            throw new UsageException("--port must be between 0 and " + MAX_PORT + "; got " + port);
         }
-        try (var _ = new GracefulShutdown(PATIENCE, Thread.currentThread()::interrupt);
-                var watching = new WatchSession(subject(), port, Version.text(), this::say)) {
-            say(watching.address().toString());
+        try (var _ = new GracefulShutdown(SHUTDOWN_TIMEOUT, Thread.currentThread()::interrupt);
+                var watching =
+                        new WatchSession(
+                                watchedScenario(), port, Version.text(), this::printLine)) {
+            printLine(watching.address().toString());
             if (!browser.open(watching.address().toString())) {
                 spec.commandLine()
                         .getErr()
                         .println("faultline: cannot start a browser; open the address manually");
             }
             while (true) {
-                watching.look();
-                Thread.sleep(GLANCE);
+                watching.poll();
+                Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException _) {
             return Exit.OK;
@@ -96,14 +97,14 @@ final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private void say(String line) {
+    private void printLine(String line) {
         var out = spec.commandLine().getOut();
         out.println(line);
         out.flush();
     }
 
     /// Requires the file to exist at the start; later it may disappear temporarily.
-    private WatchedScenario subject() {
+    private WatchedScenario watchedScenario() {
         source.source();
         if (Catalogue.load().names().contains(source.name())) {
             throw new UsageException(

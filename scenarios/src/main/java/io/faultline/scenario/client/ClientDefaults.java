@@ -28,7 +28,7 @@ public final class ClientDefaults {
                 .map(it ->
                         scenario.with(
                                 CLIENTS,
-                                withValues(it, client -> escaped(client, savedNames(client)))))
+                                mapValues(it, client -> escapeNode(client, savedNames(client)))))
                 .orElse(scenario);
     }
 
@@ -53,34 +53,36 @@ public final class ClientDefaults {
         return node instanceof Sequence(_, var items) ? items : List.of(node);
     }
 
-    private static Yaml escaped(Yaml node, List<String> saved) {
+    private static Yaml escapeNode(Yaml node, List<String> saved) {
         return switch (node) {
             case Scalar(var place, var text, var type) ->
                     new Scalar(place, Placeholders.escape(text, saved), type);
             case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(it -> escaped(it, saved)).toList());
-            case Mapping mapping -> withValues(mapping, it -> escaped(it, saved));
+                    new Sequence(place, items.stream().map(it -> escapeNode(it, saved)).toList());
+            case Mapping mapping -> mapValues(mapping, it -> escapeNode(it, saved));
         };
     }
 
     /// Adds the hosts of the clients and the defaults for phases, latency and swarm, and turns
     /// `json` into text.
-    public static Mapping fill(Mapping scenario) {
+    public static Mapping applyDefaults(Mapping scenario) {
         if (!(scenario.get(CLIENTS).orElse(null) instanceof Mapping clients)) {
             return scenario;
         }
         var filled =
                 scenario.with(
                         CLIENTS,
-                        withValues(clients, client -> withValues(client, ClientDefaults::request)));
+                        mapValues(clients, client -> mapValues(client, ClientDefaults::request)));
         filled =
-                inSection(
+                updateSection(
                         filled,
                         "phases",
                         phases ->
-                                completed(
-                                        completed(
-                                                completed(phases, "chaos", "30s"), "quiet", "15s"),
+                                withDefault(
+                                        withDefault(
+                                                withDefault(phases, "chaos", "30s"),
+                                                "quiet",
+                                                "15s"),
                                         "verify",
                                         "15s"));
         if (!(filled.get("topology").orElse(null) instanceof Mapping topology
@@ -97,12 +99,13 @@ public final class ClientDefaults {
         filled =
                 filled.with(
                         "topology",
-                        inSection(all, "network", network -> completed(network, "latency", "1ms")));
+                        updateSection(
+                                all, "network", network -> withDefault(network, "latency", "1ms")));
         return filled.get("swarm").orElse(null) instanceof Mapping swarm
                 ? filled.with(
                         "swarm",
-                        completed(
-                                completed(swarm, "nodes", servers),
+                        withDefault(
+                                withDefault(swarm, "nodes", servers),
                                 "kinds",
                                 ProgramFault.DEFAULT_KINDS.stream()
                                         .<Yaml>map(kind ->
@@ -134,7 +137,7 @@ public final class ClientDefaults {
         return names;
     }
 
-    private static Yaml withValues(Yaml node, UnaryOperator<Yaml> change) {
+    private static Yaml mapValues(Yaml node, UnaryOperator<Yaml> change) {
         return node instanceof Mapping(var place, var entries)
                 ? new Mapping(
                         place,
@@ -144,7 +147,8 @@ public final class ClientDefaults {
                 : node;
     }
 
-    private static Mapping inSection(Mapping parent, String key, UnaryOperator<Mapping> change) {
+    private static Mapping updateSection(
+            Mapping parent, String key, UnaryOperator<Mapping> change) {
         var completed = parent.completed(key, new Mapping(parent.place(), List.of()));
         return completed.get(key).orElseThrow() instanceof Mapping section
                 ? completed.with(key, change.apply(section))
@@ -152,14 +156,14 @@ public final class ClientDefaults {
     }
 
     /// An empty list means the default too.
-    private static Mapping completed(Mapping section, String key, List<Yaml> items) {
+    private static Mapping withDefault(Mapping section, String key, List<Yaml> items) {
         boolean isEmpty =
                 section.get(key).orElse(null) instanceof Sequence(_, var given) && given.isEmpty();
         return (isEmpty ? section.with(key, null) : section)
                 .completed(key, new Sequence(section.place(), items));
     }
 
-    private static Mapping completed(Mapping section, String key, String value) {
+    private static Mapping withDefault(Mapping section, String key, String value) {
         return section.completed(key, new Scalar(section.place(), value, Yaml.Type.TEXT));
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 public final class ClientProcess {
 
     /// Later retries repeat the last delay.
-    private static final int MOST_DELAYS = 1000;
+    private static final int MAX_RETRY_DELAYS = 1000;
 
     private final List<String> arguments = new ArrayList<>();
 
@@ -60,7 +60,7 @@ public final class ClientProcess {
         var classPath = new ArrayList<>(DriverClassPath.of(client, servers));
         load.ifPresent(profile -> {
             process.add("load", profile.text(0));
-            classPath.add(BundledClasses.clients());
+            classPath.add(BundledClasses.clientClassPath());
         });
         if (probes) {
             process.add("probes", true);
@@ -148,7 +148,7 @@ public final class ClientProcess {
     private void add(Backoff backoff, int retries) {
         add(
                 "http.backoff.delays",
-                IntStream.rangeClosed(1, Math.min(retries, MOST_DELAYS))
+                IntStream.rangeClosed(1, Math.min(retries, MAX_RETRY_DELAYS))
                         .mapToObj(it -> backoff.after(it).toNanos())
                         .toList());
         add("http.backoff.slots", backoff.jitter() instanceof Slots(int slots) ? slots : 1);
@@ -193,7 +193,7 @@ public final class ClientProcess {
 
     private void addRequest(String name, RequestTemplate request) {
         add(name + ".operation", name);
-        add(name + ".repeatable", ClientWorkload.isRepeatable(name, request));
+        add(name + ".repeatable", ClientWorkload.isSafeToRetry(name, request));
         request.target()
                 .ifPresent(target -> {
                     add(name + ".method", target.getKey());

@@ -47,7 +47,7 @@ public record ClientServers(Function<String, ProgramSettings> programs) {
         return settings.image()
                 .map(image ->
                         new ContainerServer(
-                                image.server(),
+                                image.impliedServiceKind(),
                                 settings.environment().entrySet().stream()
                                         .collect(
                                                 Collectors.toMap(

@@ -26,25 +26,27 @@ enum ClientWorkload {
     TRANSACTIONS(Set.of("transaction"), Set.of()),
     AVAILABILITY(Set.of("read"), Set.of());
 
-    private static final Set<String> READ_ONLY = Set.of("read", "list", "copy", "balances");
-    private static final Set<String> WITH_IDS = Set.of("read", "list", "copy");
-    private static final Set<String> WITH_VALUES = Set.of("balances", "transaction");
+    private static final Set<String> READ_ONLY_OPERATIONS =
+            Set.of("read", "list", "copy", "balances");
+    private static final Set<String> OPERATIONS_WITH_IDS = Set.of("read", "list", "copy");
+    private static final Set<String> OPERATIONS_WITH_VALUES = Set.of("balances", "transaction");
 
-    private final Set<String> required;
-    private final Set<String> optional;
+    private final Set<String> requiredOperations;
+    private final Set<String> optionalOperations;
 
-    ClientWorkload(Set<String> required, Set<String> optional) {
-        this.required = required;
-        this.optional = optional;
+    ClientWorkload(Set<String> requiredOperations, Set<String> optionalOperations) {
+        this.requiredOperations = requiredOperations;
+        this.optionalOperations = optionalOperations;
     }
 
     static ClientWorkload of(Set<String> operations) {
         return Arrays.stream(values())
-                .filter(it -> operations.containsAll(it.required))
+                .filter(it -> operations.containsAll(it.requiredOperations))
                 .filter(it ->
                         operations.stream()
                                 .allMatch(name ->
-                                        it.required.contains(name) || it.optional.contains(name)))
+                                        it.requiredOperations.contains(name)
+                                                || it.optionalOperations.contains(name)))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
@@ -57,14 +59,14 @@ enum ClientWorkload {
     }
 
     /// Whether a request may be sent again although it may have had an effect.
-    static boolean isRepeatable(String operation, RequestTemplate request) {
-        return READ_ONLY.contains(operation) || request.placeholders().contains(ID);
+    static boolean isSafeToRetry(String operation, RequestTemplate request) {
+        return READ_ONLY_OPERATIONS.contains(operation) || request.placeholders().contains(ID);
     }
 
     void check(Map<String, RequestTemplate> operations, int keys) {
         operations.forEach((name, request) -> {
             checkSettings(name, request);
-            checkSaved(
+            checkSavedValues(
                     name,
                     request,
                     operations.containsKey("write") && operations.get("write").savesId());
@@ -98,30 +100,34 @@ enum ClientWorkload {
                             .formatted(name));
         }
         if (this == AVAILABILITY && request.ids().isPresent()) {
-            throw misplaced("ids", "a client that only reads", "remove it, or add write");
+            throw misplacedKeyError("ids", "a client that only reads", "remove it, or add write");
         }
-        if (isKafka && READ_ONLY.contains(name) && request.hasContent()) {
+        if (isKafka && READ_ONLY_OPERATIONS.contains(name) && request.hasContent()) {
             throw new IllegalArgumentException(
                     "%s reads a topic, so it must have only topic and ids".formatted(name));
         }
-        if (request.get().isPresent() && !READ_ONLY.contains(name)) {
+        if (request.get().isPresent() && !READ_ONLY_OPERATIONS.contains(name)) {
             throw new IllegalArgumentException(
                     "%s must use post, put or patch, because a GET may be repeated at any time"
                             .formatted(name));
         }
 
         if (request.pageParameter().isPresent() && !name.equals("list") && !name.equals("copy")) {
-            throw misplaced("pageParameter", name, "remove it");
+            throw misplacedKeyError("pageParameter", name, "remove it");
         }
-        if (request.ids().isPresent() && !WITH_IDS.contains(name)) {
-            throw misplaced("ids", name, WITH_VALUES.contains(name) ? "use 'values'" : "remove it");
+        if (request.ids().isPresent() && !OPERATIONS_WITH_IDS.contains(name)) {
+            throw misplacedKeyError(
+                    "ids",
+                    name,
+                    OPERATIONS_WITH_VALUES.contains(name) ? "use 'values'" : "remove it");
         }
-        if (request.values().isPresent() && !WITH_VALUES.contains(name)) {
-            throw misplaced("values", name, WITH_IDS.contains(name) ? "use 'ids'" : "remove it");
+        if (request.values().isPresent() && !OPERATIONS_WITH_VALUES.contains(name)) {
+            throw misplacedKeyError(
+                    "values", name, OPERATIONS_WITH_IDS.contains(name) ? "use 'ids'" : "remove it");
         }
     }
 
-    private void checkSaved(String name, RequestTemplate request, boolean areIdsAssigned) {
+    private void checkSavedValues(String name, RequestTemplate request, boolean areIdsAssigned) {
         if (request.save().isEmpty()) {
             if (areIdsAssigned && request.isHttp() && request.ids().isEmpty()) {
                 throw new IllegalArgumentException(
@@ -129,7 +135,7 @@ enum ClientWorkload {
                                 .formatted(name));
             }
         } else if (this != SET || !name.equals("write") || request.topic().isPresent()) {
-            throw misplaced(
+            throw misplacedKeyError(
                     "save",
                     name,
                     "move it to a request in 'setup'; only the write of a client with a list can"
@@ -144,14 +150,15 @@ enum ClientWorkload {
         }
     }
 
-    private static IllegalArgumentException misplaced(String key, String operation, String remedy) {
+    private static IllegalArgumentException misplacedKeyError(
+            String key, String operation, String remedy) {
         return new IllegalArgumentException(
                 "'%s' does not apply to %s; %s".formatted(key, operation, remedy));
     }
 
     private void checkPlaceholders(String name, RequestTemplate request, int keys) {
         var used = request.placeholders();
-        var known = known(name);
+        var known = allowedPlaceholders(name);
         for (var placeholder : used) {
             if (!known.contains(placeholder)) {
                 throw new IllegalArgumentException(
@@ -172,7 +179,7 @@ enum ClientWorkload {
             if (!used.contains(placeholder)
                     && !sendsIdAlone
                     && !request.savesId()
-                    && isNeeded(placeholder, keys)) {
+                    && isPlaceholderRequired(placeholder, keys)) {
                 throw new IllegalArgumentException(
                         "%s must contain $%s in its %s%s"
                                 .formatted(
@@ -192,7 +199,7 @@ enum ClientWorkload {
         }
     }
 
-    private List<String> known(String operation) {
+    private List<String> allowedPlaceholders(String operation) {
         return switch (operation) {
             case "write", "append" -> List.of(ID, KEY);
             case "read" ->
@@ -205,7 +212,7 @@ enum ClientWorkload {
         };
     }
 
-    private boolean isNeeded(String placeholder, int keys) {
+    private boolean isPlaceholderRequired(String placeholder, int keys) {
         return switch (placeholder) {
             case ID -> this != BANK && this != TRANSACTIONS;
             case KEY -> this != SET && keys > 1;

@@ -37,13 +37,13 @@ public record Clients(
                 Map<String, DeclaredClient> clients) {
 
     /// The warm-up is extended in these steps.
-    public static final Duration STEP = Duration.ofSeconds(1);
+    public static final Duration WARMUP_STEP = Duration.ofSeconds(1);
 
     /// The default of `settleWithin` for a service that defers writes. Job queues commonly
     /// redeliver the job of a dead worker after 30 to 90 seconds.
-    private static final Duration SETTLE_WITHIN = Duration.ofMinutes(2);
+    private static final Duration DEFAULT_SETTLE_WITHIN = Duration.ofMinutes(2);
 
-    private static final int LONGEST_NAME = 40;
+    private static final int MAX_NAME_LENGTH = 40;
 
     public Clients {
         clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
@@ -55,18 +55,18 @@ public record Clients(
                             + " list: … }");
         }
         if (clients.values().stream()
-                .skip(IdFormat.MOST_CLIENTS)
+                .skip(IdFormat.MAX_CLIENTS)
                 .anyMatch(it -> it.id() == IdFormat.DIGITS)) {
             throw new IllegalArgumentException(
                     "only the first %s clients can have 'id: digits'"
-                            .formatted(IdFormat.MOST_CLIENTS));
+                            .formatted(IdFormat.MAX_CLIENTS));
         }
         checkAssignedIds(clients);
         for (var name : clients.keySet()) {
-            if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > LONGEST_NAME) {
+            if (!name.matches("[a-z]([a-z0-9-]*[a-z0-9])?") || name.length() > MAX_NAME_LENGTH) {
                 throw new IllegalArgumentException(
                         "a client's name is its hostname and must consist of up to %s lower-case letters, digits and dashes; got '%s'"
-                                .formatted(LONGEST_NAME, name));
+                                .formatted(MAX_NAME_LENGTH, name));
             }
         }
     }
@@ -99,13 +99,13 @@ public record Clients(
     /// The most by which a run is extended for missing writes.
     ///
     /// @param isDeferred whether the service stores writes after it has acknowledged them
-    public Duration longestSettling(boolean isDeferred) {
-        return settleWithin.orElse(isDeferred ? SETTLE_WITHIN : Duration.ZERO);
+    public Duration maxSettleTime(boolean isDeferred) {
+        return settleWithin.orElse(isDeferred ? DEFAULT_SETTLE_WITHIN : Duration.ZERO);
     }
 
     /// The warm-up of a run in which some client never becomes ready.
     public Duration longestWarmup(Duration least) {
-        return least.plus(wholeSteps(readyWithin));
+        return least.plus(roundUpToStep(readyWithin));
     }
 
     /// The warm-up of a run; empty if some client has not become ready in its trace.
@@ -113,12 +113,13 @@ public record Clients(
     /// @param least the warm-up that the scenario specifies
     public Optional<Duration> warmup(Duration least, Trace trace) {
         return readyAt(trace)
-                .map(time -> least.plus(wholeSteps(Duration.ofNanos(time.nanos()).minus(least))));
+                .map(time ->
+                        least.plus(roundUpToStep(Duration.ofNanos(time.nanos()).minus(least))));
     }
 
-    private static Duration wholeSteps(Duration time) {
+    private static Duration roundUpToStep(Duration time) {
         return time.isPositive()
-                ? STEP.multipliedBy(time.minusNanos(1).dividedBy(STEP) + 1)
+                ? WARMUP_STEP.multipliedBy(time.minusNanos(1).dividedBy(WARMUP_STEP) + 1)
                 : Duration.ZERO;
     }
 

@@ -89,8 +89,8 @@ public record DeclaredClient(
                                 + " login; repeated after status 401")
                 List<RequestTemplate> setup) {
 
-    private static final int MOST = 1000;
-    private static final int SESSIONS = 4;
+    private static final int MAX_COUNT = 1000;
+    private static final int DEFAULT_SESSIONS = 4;
 
     public DeclaredClient {
         accounts = List.copyOf(accounts);
@@ -107,23 +107,23 @@ public record DeclaredClient(
         var operations =
                 operations(write, append, read, list, copy, transfer, balances, transaction);
         ClientWorkload.of(operations.keySet()).check(operations, keys);
-        checkUse(
+        checkProtocolUse(
                 "http",
                 http.isPresent(),
                 operations.values().stream().anyMatch(RequestTemplate::isHttp));
-        checkUse(
+        checkProtocolUse(
                 "kafka",
                 kafka.isPresent(),
                 operations.values().stream().anyMatch(it -> it.topic().isPresent()));
-        checkUse(
+        checkProtocolUse(
                 "sql",
                 sql.isPresent(),
                 operations.values().stream().anyMatch(it -> it.query().isPresent()));
-        checkUse(
+        checkProtocolUse(
                 "redis",
                 redis.isPresent(),
                 operations.values().stream().anyMatch(RequestTemplate::isRedis));
-        checkUse(
+        checkProtocolUse(
                 "mongodb",
                 mongodb.isPresent(),
                 operations.values().stream().anyMatch(it -> it.collection().isPresent()));
@@ -143,13 +143,13 @@ public record DeclaredClient(
     }
 
     private static void checkCount(String name, int count) {
-        if (count < 1 || count > MOST) {
+        if (count < 1 || count > MAX_COUNT) {
             throw new IllegalArgumentException(
-                    "%s must be between 1 and %s; got %s".formatted(name, MOST, count));
+                    "%s must be between 1 and %s; got %s".formatted(name, MAX_COUNT, count));
         }
     }
 
-    private static void checkUse(String protocol, boolean isGiven, boolean isUsed) {
+    private static void checkProtocolUse(String protocol, boolean isGiven, boolean isUsed) {
         if (isGiven != isUsed) {
             throw new IllegalArgumentException(
                     (isUsed
@@ -185,7 +185,7 @@ public record DeclaredClient(
     }
 
     int sessions() {
-        return concurrency.orElse(SESSIONS);
+        return concurrency.orElse(DEFAULT_SESSIONS);
     }
 
     /// Whether operations begin without waiting for earlier ones.

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 public final class DriverClassPath {
 
     /// Without this property, SLF4J warns on standard error that it has no provider.
-    private static final String VERBOSITY = "slf4j.internal.verbosity";
+    private static final String SLF4J_VERBOSITY = "slf4j.internal.verbosity";
 
-    private static final Map<String, String> PROPERTIES = Map.of(VERBOSITY, "ERROR");
+    private static final Map<String, String> PROPERTIES = Map.of(SLF4J_VERBOSITY, "ERROR");
 
     /// One class of each jar.
-    private static final List<String> BUNDLED =
+    private static final List<String> BUNDLED_JAR_CLASSES =
             List.of(
                     ClientDriver.class.getName(),
                     "com.jayway.jsonpath.JsonPath",
@@ -40,18 +40,18 @@ public final class DriverClassPath {
     ///
     /// @throws IllegalArgumentException if a library cannot be fetched
     public static List<Path> of(DeclaredClient client, ClientServers servers) {
-        return with(libraries(client, servers));
+        return withLibraries(libraries(client, servers));
     }
 
     /// The class path of the driver with some client libraries.
     ///
     /// @throws IllegalArgumentException if a library cannot be fetched
-    public static List<Path> with(Stream<Libraries> libraries) {
+    public static List<Path> withLibraries(Stream<Libraries> libraries) {
         var fetched =
                 libraries
                         .map(Libraries::classPath)
-                        .flatMap(text -> ClassPath.of(text, "client").places().stream());
-        return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), fetched)
+                        .flatMap(text -> ClassPath.of(text, "client").entries().stream());
+        return Stream.concat(BUNDLED_JAR_CLASSES.stream().map(DriverClassPath::location), fetched)
                 .distinct()
                 .toList();
     }
@@ -70,10 +70,10 @@ public final class DriverClassPath {
     /// The libraries that Maven has to resolve for a client.
     public static Stream<Libraries> libraries(DeclaredClient client, ClientServers servers) {
         return Stream.of(
-                        client.kafka().map(_ -> ServiceKind.kafkaClients()),
+                        client.kafka().map(_ -> ServiceKind.kafkaClientsCoordinates()),
                         client.redis().map(_ -> ServiceKind.jedis()),
-                        client.mongodb().map(_ -> ServiceKind.mongoDbDriver()),
-                        client.sql().flatMap(sql -> sql.kind(servers).jdbcDriver()))
+                        client.mongodb().map(_ -> ServiceKind.mongoDbDriverCoordinates()),
+                        client.sql().flatMap(sql -> sql.kind(servers).jdbcDriverCoordinates()))
                 .flatMap(Optional::stream)
                 .map(library -> new Libraries(List.of(library)));
     }
@@ -88,7 +88,7 @@ public final class DriverClassPath {
     }
 
     /// The error with which the client's JSONPath library rejects a path; empty if it is valid.
-    public static Optional<String> mistakeIn(String path) {
+    public static Optional<String> jsonPathError(String path) {
         PROPERTIES.forEach(System.getProperties()::putIfAbsent);
         try {
             JsonPath.compile(path);

@@ -52,7 +52,7 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
     }
 
     /// The writes that the last list lacks.
-    public List<ClientCall> missing() {
+    public List<ClientCall> missingWrites() {
         return missingIn(lists.getLast());
     }
 
@@ -61,18 +61,18 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
         return writes.stream()
                 .filter(it ->
                         it.end().orElseThrow() < list.begin()
-                                && it.written().filter(items::contains).isEmpty())
+                                && it.writtenValue().filter(items::contains).isEmpty())
                 .toList();
     }
 
     /// In order of arrival.
-    public List<Arrival> arrivals() {
+    public List<Arrival> lateArrivals() {
         var arrivals = new ArrayList<Arrival>();
         for (int i = 1; i < lists.size(); i++) {
             var list = lists.get(i);
             var items = Set.copyOf(list.items());
             missingIn(lists.get(i - 1)).stream()
-                    .filter(it -> it.written().filter(items::contains).isPresent())
+                    .filter(it -> it.writtenValue().filter(items::contains).isPresent())
                     .forEach(write -> arrivals.add(new Arrival(write, list)));
         }
         return arrivals;
@@ -81,11 +81,11 @@ public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
     /// Whether a missing write had been stored, so that it cannot be late. The client has seen its
     /// first write during the warm-up.
     public boolean hasLostStoredWrite() {
-        var missing = missing();
+        var missing = missingWrites();
         var seen = lists.stream().flatMap(it -> it.items().stream()).collect(Collectors.toSet());
         return missing.stream()
                 .anyMatch(it ->
                         it.equals(writes.getFirst())
-                                || it.written().filter(seen::contains).isPresent());
+                                || it.writtenValue().filter(seen::contains).isPresent());
     }
 }

@@ -48,7 +48,7 @@ public record HttpService(
                                 + " value] for etcd")
                 List<String> base64) {
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     public HttpService {
         hosts = List.copyOf(hosts);
@@ -84,9 +84,9 @@ public record HttpService(
         if (hosts.isEmpty()) {
             throw new IllegalArgumentException("hosts must name at least one program");
         }
-        if (port < 1 || port > HIGHEST_PORT) {
+        if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException(
-                    "port must be between 1 and %s; got %s".formatted(HIGHEST_PORT, port));
+                    "port must be between 1 and %s; got %s".formatted(MAX_PORT, port));
         }
         if (timeout.toMillis() < 1) {
             throw new IllegalArgumentException("timeout must be at least 1ms");

@@ -19,13 +19,13 @@ public record LoadProfile(List<Step> steps) {
     private static final long SHORTEST_IDLE_MILLIS = 1000;
 
     /// The fraction of chaos that all idle periods together may take.
-    private static final double MOST_IDLE = 0.7;
+    private static final double MAX_IDLE_FRACTION = 0.7;
 
-    private static final int MOST_PERIODS = 3;
-    private static final double SHORTEST_BURST = 0.005;
-    private static final double LONGEST_BURST = 0.05;
-    private static final double WEAKEST_BURST = 5;
-    private static final double STRONGEST_BURST = 30;
+    private static final int MAX_PERIODS = 3;
+    private static final double MIN_BURST_FRACTION = 0.005;
+    private static final double MAX_BURST_FRACTION = 0.05;
+    private static final double MIN_BURST_FACTOR = 5;
+    private static final double MAX_BURST_FACTOR = 30;
 
     /// A period with a constant rate, in milliseconds from the start of chaos.
     public record Step(long from, long to, double rate) {}
@@ -41,19 +41,19 @@ public record LoadProfile(List<Step> steps) {
         boolean hasIdle = random.nextBoolean(0.5);
         boolean hasBursts = random.nextBoolean(0.5);
         var factors = new ArrayList<Step>();
-        double idleLeft = MOST_IDLE * all;
+        double idleLeft = MAX_IDLE_FRACTION * all;
         double shortest = Math.min(SHORTEST_IDLE_MILLIS, idleLeft);
-        int idle = hasIdle ? 1 + random.nextInt(MOST_PERIODS) : 0;
+        int idle = hasIdle ? 1 + random.nextInt(MAX_PERIODS) : 0;
         for (int i = 0; i < idle && idleLeft >= shortest; i++) {
             double length = logUniform(shortest, idleLeft, random);
-            factors.add(placed((long) length, all, 0, random));
+            factors.add(randomlyPlacedStep((long) length, all, 0, random));
             idleLeft -= length;
         }
-        int bursts = hasBursts ? 1 + random.nextInt(MOST_PERIODS) : 0;
+        int bursts = hasBursts ? 1 + random.nextInt(MAX_PERIODS) : 0;
         for (int i = 0; i < bursts; i++) {
-            long length = (long) (all * logUniform(SHORTEST_BURST, LONGEST_BURST, random));
-            double factor = logUniform(WEAKEST_BURST, STRONGEST_BURST, random);
-            factors.add(placed(length, all, factor, random));
+            long length = (long) (all * logUniform(MIN_BURST_FRACTION, MAX_BURST_FRACTION, random));
+            double factor = logUniform(MIN_BURST_FACTOR, MAX_BURST_FACTOR, random);
+            factors.add(randomlyPlacedStep(length, all, factor, random));
         }
         return normalised(factors, all);
     }
@@ -62,7 +62,8 @@ public record LoadProfile(List<Step> steps) {
         return low * StrictMath.pow(high / low, random.nextUniform());
     }
 
-    private static Step placed(long length, long all, double factor, RandomStream random) {
+    private static Step randomlyPlacedStep(
+            long length, long all, double factor, RandomStream random) {
         long from = (long) (random.nextUniform() * (all - length));
         return new Step(from, from + length, factor);
     }

@@ -23,7 +23,7 @@ public record SqlDatabase(
                         value =
                                 "the user; a backing service accepts any, and for an image,"
                                         + " faultline stands for the user in its environment",
-                        byDefault = ANY_USER)
+                        byDefault = DEFAULT_USER)
                 String user,
         @Setting(
                         "the user's password; default: the one in the environment of the server's"
@@ -32,7 +32,7 @@ public record SqlDatabase(
         @Setting(value = "how long the client waits for the server", byDefault = "5s")
                 Duration timeout) {
 
-    static final String ANY_USER = "faultline";
+    static final String DEFAULT_USER = "faultline";
 
     public SqlDatabase {
         hosts = List.copyOf(hosts);
@@ -54,7 +54,7 @@ public record SqlDatabase(
                         .map(host -> servers.kind(host).orElse(ServiceKind.POSTGRES))
                         .distinct()
                         .toList();
-        if (kinds.size() > 1 || kinds.getFirst().jdbcDriver().isEmpty()) {
+        if (kinds.size() > 1 || kinds.getFirst().jdbcDriverCoordinates().isEmpty()) {
             throw new IllegalArgumentException(
                     "sql.hosts must all have 'service: postgres', or all 'service: mariadb', or be images of one of these servers; got %s"
                             .formatted(hosts));
@@ -63,7 +63,8 @@ public record SqlDatabase(
     }
 
     Account account(ClientServers servers) {
-        var named = Optional.of(user).filter(it -> !it.equals(ANY_USER) || password.isPresent());
+        var named =
+                Optional.of(user).filter(it -> !it.equals(DEFAULT_USER) || password.isPresent());
         return servers.account(hosts.getFirst(), kind(servers), named, password)
                 .orElse(new Account(user, Optional.empty()));
     }

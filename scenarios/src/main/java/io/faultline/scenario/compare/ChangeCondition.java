@@ -82,11 +82,14 @@ public record ChangeCondition(
     /// Tests a difference against this condition.
     ///
     /// @param level the significance level
-    Answer answer(PairedDifference difference, double level) {
+    Answer evaluate(PairedDifference difference, double level) {
         if (difference.pairs() == 0) {
             return Answer.OPEN;
         }
-        var beyond = relative ? difference.beyond(1 + bound, 0) : difference.beyond(1, bound);
+        var beyond =
+                relative
+                        ? difference.excessOverBound(1 + bound, 0)
+                        : difference.excessOverBound(1, bound);
         double sum = 0;
         for (double value : beyond) {
             sum += value;
@@ -98,7 +101,7 @@ public record ChangeCondition(
     }
 
     /// Tests a number of new failure signatures against this condition.
-    Answer answer(long count) {
+    Answer evaluate(long count) {
         return (above ? count > bound : count < bound) ? Answer.MET : Answer.NOT_MET;
     }
 

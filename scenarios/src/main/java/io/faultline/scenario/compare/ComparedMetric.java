@@ -16,10 +16,10 @@ import java.util.Optional;
 public record ComparedMetric(String name) {
 
     /// The fraction of conclusive runs that fail.
-    public static final ComparedMetric FAILING = new ComparedMetric("failing.runs");
+    public static final ComparedMetric FAILURE_RATE = new ComparedMetric("failing.runs");
 
     private static final MathContext FOUR_DIGITS = new MathContext(4);
-    private static final int MANY = 10_000;
+    private static final int LARGE_NUMBER_THRESHOLD = 10_000;
 
     public enum Unit {
         TIME,
@@ -29,12 +29,12 @@ public record ComparedMetric(String name) {
 
     /// The metric's name with its tag filter, without the statistic.
     public String metric() {
-        return name.substring(0, end());
+        return name.substring(0, metricEndIndex());
     }
 
     /// The statistic, if the metric has samples.
     public Optional<Statistic> statistic() {
-        var text = name.substring(end()).strip();
+        var text = name.substring(metricEndIndex()).strip();
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(Statistic.parse(text));
         } catch (IllegalArgumentException e) {
@@ -43,7 +43,7 @@ public record ComparedMetric(String name) {
     }
 
     /// The index at which the metric ends. Tags may contain spaces.
-    private int end() {
+    private int metricEndIndex() {
         int space = name.indexOf(' ', name.indexOf('}') + 1);
         return space < 0 ? name.length() : space;
     }
@@ -53,10 +53,10 @@ public record ComparedMetric(String name) {
         if (statistic.isPresent()) {
             return statistic.get() == Statistic.Plain.COUNT ? Unit.NUMBER : Unit.TIME;
         }
-        return this.equals(FAILING) || isShare() ? Unit.SHARE : Unit.NUMBER;
+        return this.equals(FAILURE_RATE) || isFraction() ? Unit.SHARE : Unit.NUMBER;
     }
 
-    private boolean isShare() {
+    private boolean isFraction() {
         int tags = name.indexOf('{');
         var whole = tags < 0 ? name : name.substring(0, tags);
         return Metric.all().stream()
@@ -64,23 +64,23 @@ public record ComparedMetric(String name) {
     }
 
     /// Formats a value with its unit.
-    public String written(double value) {
+    public String formatValue(double value) {
         return switch (unit()) {
             case TIME -> Quantity.time(Math.round(value));
             case SHARE -> Quantity.share(value);
-            case NUMBER -> number(value);
+            case NUMBER -> formatNumber(value);
         };
     }
 
     /// Formats a change with its sign and unit.
-    public String change(double value) {
+    public String formatChange(double value) {
         var size = Math.abs(value);
         return (value < 0 ? "-" : "+")
-                + (unit() == Unit.SHARE ? number(100 * size) + " points" : written(size));
+                + (unit() == Unit.SHARE ? formatNumber(100 * size) + " points" : formatValue(size));
     }
 
-    private static String number(double value) {
-        return Math.abs(value) >= MANY
+    private static String formatNumber(double value) {
+        return Math.abs(value) >= LARGE_NUMBER_THRESHOLD
                 ? Quantity.count(Math.round(value))
                 : BigDecimal.valueOf(value).round(FOUR_DIGITS).stripTrailingZeros().toPlainString();
     }

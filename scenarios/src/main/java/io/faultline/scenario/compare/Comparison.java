@@ -36,19 +36,19 @@ import java.util.stream.Stream;
 public final class Comparison {
 
     /// The family-wise significance level, which holds however many metrics are compared.
-    private static final double LEVEL = 0.05;
+    private static final double SIGNIFICANCE_LEVEL = 0.05;
 
     /// Half of the level is for the failure rate, and half for all other metrics together.
-    private static final double HALF = LEVEL / 2;
+    private static final double HALF_SIGNIFICANCE_LEVEL = SIGNIFICANCE_LEVEL / 2;
 
-    private static final int REGRESSION = 4;
-    private static final int NOTHING_KNOWN = 2;
+    private static final int EXIT_REGRESSION = 4;
+    private static final int EXIT_INCONCLUSIVE = 2;
 
     private final Pairing pairing;
     private final List<PairedDifference> differences;
-    private final Set<ComparedMetric> shown;
+    private final Set<ComparedMetric> significantChanges;
     private final SequencedMap<ChangeCondition, Answer> conditions = new LinkedHashMap<>();
-    private final boolean isDefault;
+    private final boolean usesDefaultConditions;
     private final Optional<LogComparison> logs;
 
     /// The result of a comparison, in order of precedence.
@@ -87,20 +87,20 @@ public final class Comparison {
         this.logs = logs;
         this.pairing = pairing;
         this.differences = differences;
-        this.shown = shown(differences);
-        this.isDefault = asked.isEmpty();
+        this.significantChanges = significantChanges(differences);
+        this.usesDefaultConditions = asked.isEmpty();
         var all =
                 asked.isEmpty() && !isRun
-                        ? List.of(ChangeCondition.parse(ComparedMetric.FAILING + " > +0"))
+                        ? List.of(ChangeCondition.parse(ComparedMetric.FAILURE_RATE + " > +0"))
                         : asked;
-        double level = asked.isEmpty() ? HALF : LEVEL / all.size();
+        double level = asked.isEmpty() ? HALF_SIGNIFICANCE_LEVEL : SIGNIFICANCE_LEVEL / all.size();
         for (var condition : all) {
             var answer =
                     condition.figure().equals(ChangeCondition.NEW_SIGNATURES)
                             ? pairing.pairs().isEmpty()
                                     ? Answer.OPEN
-                                    : condition.answer(newFailures().size())
-                            : condition.answer(pairing.difference(condition.figure()), level);
+                                    : condition.evaluate(newFailures().size())
+                            : condition.evaluate(pairing.difference(condition.figure()), level);
             conditions.put(condition, answer);
         }
     }
@@ -123,13 +123,19 @@ public final class Comparison {
                         .flatMap(name -> new ComparedMetric(name).statistic().stream())
                         .toList();
         var first =
-                StoredRuns.read(before, statistics, name -> named.contains(name) || isUsual(name));
+                StoredRuns.read(
+                        before,
+                        statistics,
+                        name -> named.contains(name) || isComparedByDefault(name));
         var second =
-                StoredRuns.read(after, statistics, name -> named.contains(name) || isUsual(name));
-        if (first.made() != second.made()) {
+                StoredRuns.read(
+                        after,
+                        statistics,
+                        name -> named.contains(name) || isComparedByDefault(name));
+        if (first.kind() != second.kind()) {
             throw new IllegalArgumentException(
                     "%s is a %s, but %s is a %s; you must compare two runs, two searches or two sweeps"
-                            .formatted(before, first.made(), after, second.made()));
+                            .formatted(before, first.kind(), after, second.kind()));
         }
         for (var name : named) {
             check(first, name);
@@ -138,10 +144,10 @@ public final class Comparison {
         var pairing = Pairing.of(first, second);
         var figures = new LinkedHashSet<>(chosen);
         if (figures.isEmpty()) {
-            figures.add(ComparedMetric.FAILING);
+            figures.add(ComparedMetric.FAILURE_RATE);
             first.names().stream()
                     .filter(second.names()::contains)
-                    .filter(Comparison::isUsual)
+                    .filter(Comparison::isComparedByDefault)
                     .map(ComparedMetric::new)
                     .forEach(figures::add);
         }
@@ -150,7 +156,7 @@ public final class Comparison {
                         .map(pairing::difference)
                         .filter(difference -> difference.pairs() > 0)
                         .toList();
-        boolean isRun = first.made() == Made.RUN;
+        boolean isRun = first.kind() == Made.RUN;
         try {
             var logs =
                     isRun && !pairing.isIdentical() && hasPrograms(first)
@@ -174,7 +180,7 @@ public final class Comparison {
 
     /// By default, one statistic of each metric is compared: the mean, except for the gaps between
     /// successes, where only the longest gap is an outage.
-    private static boolean isUsual(String name) {
+    private static boolean isComparedByDefault(String name) {
         var statistic = new ComparedMetric(name).statistic();
         boolean isGap = name.startsWith(ProgramMetrics.SUCCESS_GAP.key());
         return statistic.isEmpty()
@@ -183,7 +189,7 @@ public final class Comparison {
 
     private static void check(StoredRuns runs, String name) {
         var figure = new ComparedMetric(name);
-        if (figure.equals(ComparedMetric.FAILING)
+        if (figure.equals(ComparedMetric.FAILURE_RATE)
                 || figure.equals(ChangeCondition.NEW_SIGNATURES)
                 || runs.names().contains(name)
                 || runs.cells().stream().allMatch(cell -> cell.rows().isEmpty())) {
@@ -192,7 +198,7 @@ public final class Comparison {
         var mean =
                 Stream.of(" mean", " max")
                         .map(statistic -> figure.metric() + statistic)
-                        .filter(Comparison::isUsual)
+                        .filter(Comparison::isComparedByDefault)
                         .findFirst()
                         .orElseThrow();
         if (runs.names().contains(mean) && figure.statistic().isEmpty()) {
@@ -210,30 +216,30 @@ public final class Comparison {
                         .formatted(
                                 runs.path(),
                                 name,
-                                ComparedMetric.FAILING,
+                                ComparedMetric.FAILURE_RATE,
                                 runs.names().stream()
-                                        .filter(Comparison::isUsual)
+                                        .filter(Comparison::isComparedByDefault)
                                         .sorted()
                                         .collect(Collectors.joining(", "))));
     }
 
     /// The metrics that differ significantly, by Holm's step-down method (1979). Metrics that are
     /// equal in every pair do not count as tests, since they cannot be significant.
-    public static Set<ComparedMetric> shown(List<? extends MetricChange> differences) {
+    public static Set<ComparedMetric> significantChanges(List<? extends MetricChange> differences) {
         var shown = new LinkedHashSet<ComparedMetric>();
         var pValues = new LinkedHashMap<ComparedMetric, Double>();
         for (var difference : differences) {
-            if (!difference.figure().equals(ComparedMetric.FAILING)) {
-                if (!difference.isNone()) {
-                    pValues.put(difference.figure(), difference.pValue());
+            if (!difference.metric().equals(ComparedMetric.FAILURE_RATE)) {
+                if (!difference.isUnchanged()) {
+                    pValues.put(difference.metric(), difference.pValue());
                 }
-            } else if (difference.pValue() <= HALF) {
-                shown.add(difference.figure());
+            } else if (difference.pValue() <= HALF_SIGNIFICANCE_LEVEL) {
+                shown.add(difference.metric());
             }
         }
         var sorted = pValues.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
         for (int i = 0; i < sorted.size(); i++) {
-            if (sorted.get(i).getValue() > HALF / (sorted.size() - i)) {
+            if (sorted.get(i).getValue() > HALF_SIGNIFICANCE_LEVEL / (sorted.size() - i)) {
                 break;
             }
             shown.add(sorted.get(i).getKey());
@@ -246,9 +252,12 @@ public final class Comparison {
     public static int pairsNeeded(List<? extends MetricChange> differences) {
         long tests =
                 differences.stream()
-                        .filter(it -> !it.isNone() && !it.figure().equals(ComparedMetric.FAILING))
+                        .filter(it ->
+                                !it.isUnchanged()
+                                        && !it.metric().equals(ComparedMetric.FAILURE_RATE))
                         .count();
-        return (int) Math.ceil(Math.log(2 * Math.max(1, tests) / HALF) / Math.log(2));
+        return (int)
+                Math.ceil(Math.log(2 * Math.max(1, tests) / HALF_SIGNIFICANCE_LEVEL) / Math.log(2));
     }
 
     Pairing pairing() {
@@ -260,34 +269,34 @@ public final class Comparison {
         return differences;
     }
 
-    boolean isShown(PairedDifference difference) {
-        return shown.contains(difference.figure());
+    boolean isSignificant(PairedDifference difference) {
+        return significantChanges.contains(difference.metric());
     }
 
     /// The significant differences: the failure rate first, then by decreasing size.
-    List<PairedDifference> shown() {
-        return largestFirst(differences.stream().filter(this::isShown));
+    List<PairedDifference> significantChanges() {
+        return largestFirst(differences.stream().filter(this::isSignificant));
     }
 
     /// All nonzero differences, significant or not.
-    List<PairedDifference> measured() {
-        return largestFirst(differences.stream().filter(difference -> !difference.isNone()));
+    List<PairedDifference> nonzeroDifferences() {
+        return largestFirst(differences.stream().filter(difference -> !difference.isUnchanged()));
     }
 
     private static List<PairedDifference> largestFirst(Stream<PairedDifference> differences) {
         return differences
                 .sorted(
                         Comparator.comparing((PairedDifference difference) ->
-                                        !difference.figure().equals(ComparedMetric.FAILING))
-                                .thenComparingDouble(difference -> -difference.size()))
+                                        !difference.metric().equals(ComparedMetric.FAILURE_RATE))
+                                .thenComparingDouble(difference -> -difference.relativeMagnitude()))
                 .toList();
     }
 
     /// The fewest pairs that give a significant result if all differ in the same direction.
     int neededPairs() {
-        long tested = Math.max(1, differences.stream().filter(it -> !it.isNone()).count());
+        long tested = Math.max(1, differences.stream().filter(it -> !it.isUnchanged()).count());
         int pairs = 1;
-        while (Math.scalb(1.0, 1 - pairs) > HALF / tested) {
+        while (Math.scalb(1.0, 1 - pairs) > HALF_SIGNIFICANCE_LEVEL / tested) {
             pairs++;
         }
         return pairs;
@@ -298,69 +307,72 @@ public final class Comparison {
     }
 
     /// Whether a single run has a more severe exit code than the base run with the same seed.
-    boolean isGraver() {
-        return pairing.before().made() == Made.RUN
+    boolean isMoreSevere() {
+        return pairing.before().kind() == Made.RUN
                 && pairing.sameSeeds()
-                && pairing.runs().stream()
+                && pairing.allPairs().stream()
                         .anyMatch(pair ->
-                                isGraver(pair.before().exitCode(), pair.after().exitCode()));
+                                isMoreSevere(pair.before().exitCode(), pair.after().exitCode()));
     }
 
-    private static boolean isGraver(int before, int after) {
+    private static boolean isMoreSevere(int before, int after) {
         return before != after && RunRecord.worse(before, after) == after;
     }
 
     /// Whether the user gave no regression conditions.
-    boolean isDefault() {
-        return isDefault;
+    boolean usesDefaultConditions() {
+        return usesDefaultConditions;
     }
 
     Outcome outcome() {
-        if (conditions.containsValue(Answer.MET) || isDefault && isGraver()) {
+        if (conditions.containsValue(Answer.MET) || usesDefaultConditions && isMoreSevere()) {
             return Outcome.REGRESSION;
         }
         if (pairing.pairs().isEmpty()) {
             return Outcome.NOTHING_COMPARED;
         }
-        if (isJudgedOtherwise()) {
+        if (hasConclusiveVerdictChange()) {
             return Outcome.DIFFERENT;
         }
         if (pairing.isIdentical()) {
             return Outcome.IDENTICAL;
         }
-        return shown.isEmpty() ? Outcome.NO_DIFFERENCE_SHOWN : Outcome.DIFFERENT;
+        return significantChanges.isEmpty() ? Outcome.NO_DIFFERENCE_SHOWN : Outcome.DIFFERENT;
     }
 
     /// Whether verdicts differ in a way that noise cannot explain: a single run was rerun with its
     /// seed, or the runs are identical and only the checks differ.
-    boolean isJudgedOtherwise() {
-        return !verdicts().isEmpty()
-                && (pairing.before().made() == Made.RUN || pairing.isIdentical());
+    boolean hasConclusiveVerdictChange() {
+        return !seedsByVerdictChange().isEmpty()
+                && (pairing.before().kind() == Made.RUN || pairing.isIdentical());
     }
 
     /// 4 for a regression; 2 if there was nothing to compare, or if one of the user's conditions is
     /// undecided; 0 otherwise.
     public int exitCode() {
         return switch (outcome()) {
-            case REGRESSION -> REGRESSION;
-            case NOTHING_COMPARED -> NOTHING_KNOWN;
+            case REGRESSION -> EXIT_REGRESSION;
+            case NOTHING_COMPARED -> EXIT_INCONCLUSIVE;
             case IDENTICAL, DIFFERENT, NO_DIFFERENCE_SHOWN ->
-                    !isDefault && conditions.containsValue(Answer.OPEN) ? NOTHING_KNOWN : 0;
+                    !usesDefaultConditions && conditions.containsValue(Answer.OPEN)
+                            ? EXIT_INCONCLUSIVE
+                            : 0;
         };
     }
 
     /// The settings that differ. For a sweep, values come from the first cell pair that differs.
-    List<Setting> settings() {
+    List<Setting> changedSettings() {
         var settings = new LinkedHashMap<String, Setting>();
         for (var cells : pairing.cells()) {
             if (!cells.before().scenario().equals(cells.after().scenario())) {
-                settings(cells).forEach(setting -> settings.putIfAbsent(setting.path(), setting));
+                changedSettings(cells)
+                        .forEach(setting -> settings.putIfAbsent(setting.path(), setting));
             }
         }
         return List.copyOf(settings.values());
     }
 
-    private static List<Setting> settings(Cells cells) {
+    private static List<Setting> changedSettings(Cells cells) {
         var before = cells.before().settings();
         var after = cells.after().settings();
         var paths = new LinkedHashSet<>(before.keySet());
@@ -411,7 +423,7 @@ public final class Comparison {
 
     private SequencedMap<String, List<Row>> bySignature(Function<Pairing.Pair, Row> side) {
         var rows = new LinkedHashMap<String, List<Row>>();
-        pairing.runs().stream()
+        pairing.allPairs().stream()
                 .map(side)
                 .filter(row -> !row.signature().isEmpty())
                 .forEach(row ->
@@ -431,10 +443,10 @@ public final class Comparison {
 
     /// The seeds whose verdict changed, keyed by the change, as in `held → violated`. Empty if the
     /// runs of a pair have different seeds.
-    SequencedMap<String, List<Long>> verdicts() {
+    SequencedMap<String, List<Long>> seedsByVerdictChange() {
         var changed = new TreeMap<String, List<Long>>();
         if (pairing.sameSeeds()) {
-            for (var pair : pairing.runs()) {
+            for (var pair : pairing.allPairs()) {
                 if (pair.before().answer() != pair.after().answer()) {
                     changed.computeIfAbsent(
                                     Kind.name(pair.before().answer())
@@ -449,7 +461,7 @@ public final class Comparison {
     }
 
     /// Notes on ignored runs and on other limits of the comparison.
-    List<String> leftOut() {
+    List<String> caveats() {
         var remarks = new ArrayList<String>();
         var before = pairing.before();
         var after = pairing.after();
@@ -460,24 +472,24 @@ public final class Comparison {
                     "the scenarios differ (%s and %s), so the metrics do not show the effect of a single change"
                             .formatted(before.name(), after.name()));
         }
-        if (!before.madeBy().equals(after.madeBy())
-                && !before.madeBy().versions().isEmpty()
-                && !after.madeBy().versions().isEmpty()) {
+        if (!before.versionStamp().equals(after.versionStamp())
+                && !before.versionStamp().versions().isEmpty()
+                && !after.versionStamp().versions().isEmpty()) {
             remarks.add(
                     "base was produced by Faultline %s and new by %s, which may also cause differences"
-                            .formatted(before.madeBy(), after.madeBy()));
+                            .formatted(before.versionStamp(), after.versionStamp()));
         }
         if (!pairing.sameSeeds() && !pairing.pairs().isEmpty()) {
             remarks.add(
                     "the two sides share no seeds, so each pair includes random variation and only"
                             + " larger differences are significant");
         }
-        leftOut(remarks, before, after);
-        leftOut(remarks, after, before);
+        caveats(remarks, before, after);
+        caveats(remarks, after, before);
         return remarks;
     }
 
-    private void leftOut(List<String> remarks, StoredRuns one, StoredRuns other) {
+    private void caveats(List<String> remarks, StoredRuns one, StoredRuns other) {
         var values = other.cells().stream().map(StoredRuns.Cell::values).toList();
         var cells = one.cells().stream().filter(cell -> !values.contains(cell.values())).toList();
         if (!cells.isEmpty()) {
@@ -497,7 +509,7 @@ public final class Comparison {
                         .filter(cell -> values.contains(cell.values()))
                         .mapToLong(cell -> cell.rows().size())
                         .sum();
-        long left = runs - pairing.runs().size();
+        long left = runs - pairing.allPairs().size();
         if (left > 0) {
             remarks.add(
                     "ignored %s of %s with no counterpart in %s"

@@ -23,11 +23,11 @@ final class ComparisonJson {
         var compared =
                 new JsonObject()
                         .with("pairs", pairing.pairs().size())
-                        .with("runs", pairing.runs().size())
+                        .with("runs", pairing.allPairs().size())
                         .with("sameSeeds", pairing.sameSeeds());
         var verdicts = new ArrayList<JsonObject>();
         comparison
-                .verdicts()
+                .seedsByVerdictChange()
                 .forEach((change, seeds) ->
                         verdicts.add(
                                 new JsonObject()
@@ -56,23 +56,29 @@ final class ComparisonJson {
                                 json(pairing.after())
                                         .with("impact", impact.json(Pairing.Pair::after)))
                         .with("compared", compared)
-                        .with("notes", comparison.leftOut())
-                        .with("settings", comparison.settings().stream().map(ComparisonJson::json))
+                        .with("notes", comparison.caveats())
+                        .with(
+                                "settings",
+                                comparison.changedSettings().stream().map(ComparisonJson::json))
                         .with(
                                 "figures",
                                 comparison.differences().stream()
-                                        .map(it -> json(it, comparison.isShown(it))))
+                                        .map(it -> json(it, comparison.isSignificant(it))))
                         .with("newFailures", json(comparison.newFailures()))
                         .with("vanishedFailures", json(comparison.vanishedFailures()))
                         .with("verdicts", verdicts)
                         .with("conditions", conditions);
-        return comparison.logs().map(it -> json.with("logs", it.json())).orElse(json).text();
+        return comparison
+                .logs()
+                .map(it -> json.with("logs", it.json()))
+                .orElse(json)
+                .toIndentedJson();
     }
 
     private static JsonObject json(StoredRuns runs) {
         return new JsonObject()
                 .with("path", runs.path().toString())
-                .with("made", runs.made().toString())
+                .with("made", runs.kind().toString())
                 .with("scenario", runs.name())
                 .with("seeds", runs.seeds().toString())
                 .with("cells", runs.cells().size());
@@ -87,16 +93,16 @@ final class ComparisonJson {
 
     private static JsonObject json(PairedDifference difference, boolean isShown) {
         return new JsonObject()
-                .with("figure", difference.figure().name())
-                .with("unit", unit(difference.figure()))
+                .with("figure", difference.metric().name())
+                .with("unit", unit(difference.metric()))
                 .with("pairs", difference.pairs())
-                .with("base", difference.from())
-                .with("new", difference.to())
+                .with("base", difference.baseValue())
+                .with("new", difference.newValue())
                 .with("change", difference.change())
                 .with("low95", difference.interval().map(Confidence::low))
                 .with("high95", difference.interval().map(Confidence::high))
-                .with("larger", difference.larger())
-                .with("smaller", difference.smaller())
+                .with("larger", difference.increaseCount())
+                .with("smaller", difference.decreaseCount())
                 .with("chance", difference.pValue())
                 .with("shown", isShown);
     }

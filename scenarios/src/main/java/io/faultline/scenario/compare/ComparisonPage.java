@@ -30,36 +30,39 @@ import java.util.Optional;
 record ComparisonPage(
         Comparison comparison, Optional<StoredTimeline> before, Optional<StoredTimeline> after) {
 
-    private static final int MOST_ROWS = 30;
-    private static final int MOST_FINDINGS = 6;
+    private static final int MAX_ROWS = 30;
+    private static final int MAX_FINDINGS = 6;
     private static final List<String> COLUMNS =
             List.of("Metric", "Base", "New", "Change", "95 % interval");
 
     static ComparisonPage of(Comparison comparison) {
-        boolean isRun = comparison.pairing().before().made() == Made.RUN;
+        boolean isRun = comparison.pairing().before().kind() == Made.RUN;
         return new ComparisonPage(
                 comparison,
                 isRun
-                        ? StoredTimeline.beside(comparison.pairing().before().path())
+                        ? StoredTimeline.fromResults(comparison.pairing().before().path())
                         : Optional.empty(),
                 isRun
-                        ? StoredTimeline.beside(comparison.pairing().after().path())
+                        ? StoredTimeline.fromResults(comparison.pairing().after().path())
                         : Optional.empty());
     }
 
     String html() {
         var title = "compare: " + comparison.pairing().after().name();
         if (before.isEmpty() || after.isEmpty()) {
-            return CampaignHtml.page(title, html -> fill(Optional.empty(), html));
+            return CampaignHtml.page(title, html -> writeBody(Optional.empty(), html));
         }
         var both =
                 new SynchronizedTimelines(
-                        List.of(told("Base", before.get()), told("New", after.get())), alike());
-        return both.page(title, html -> fill(Optional.of(both), html));
+                        List.of(
+                                timelineData("Base", before.get()),
+                                timelineData("New", after.get())),
+                        identicalShards());
+        return both.page(title, html -> writeBody(Optional.of(both), html));
     }
 
     /// The shards whose timeline rows are equal in both reports.
-    private List<String> alike() {
+    private List<String> identicalShards() {
         var others = after.orElseThrow().partitions();
         return before.orElseThrow().partitions().entrySet().stream()
                 .filter(it -> it.getValue().equals(others.get(it.getKey())))
@@ -67,40 +70,40 @@ record ComparisonPage(
                 .toList();
     }
 
-    private static Told told(String name, StoredTimeline page) {
-        return new Told(name, page.data(), page.end());
+    private static Told timelineData(String name, StoredTimeline page) {
+        return new Told(name, page.data(), page.endNanos());
     }
 
-    private void fill(Optional<SynchronizedTimelines> timelines, Html html) {
-        banner(html);
+    private void writeBody(Optional<SynchronizedTimelines> timelines, Html html) {
+        writeBanner(html);
         new ImpactComparison(comparison.pairing()).table().ifPresent(table -> table.write(html));
         html.raw("<div class=\"pair\">");
-        side("Base", comparison.pairing().before(), html);
-        side("New", comparison.pairing().after(), html);
+        writeSide("Base", comparison.pairing().before(), html);
+        writeSide("New", comparison.pairing().after(), html);
         html.raw("</div>\n");
         comparison
-                .leftOut()
+                .caveats()
                 .forEach(remark -> {
                     html.write("<p class=\"note\">%s</p>", "Note: " + remark + ".");
                     html.raw("\n");
                 });
-        settings(html);
+        writeSettings(html);
         comparison.logs().ifPresent(logs -> logs.write(html));
         if (timelines.isPresent()) {
-            fork(FirstDivergence.of(before.orElseThrow(), after.orElseThrow()), html);
-            CampaignHtml.section("Aligned timelines", html);
+            writeDivergence(FirstDivergence.of(before.orElseThrow(), after.orElseThrow()), html);
+            CampaignHtml.writeSectionHeading("Aligned timelines", html);
             timelines.get().write(html);
-        } else if (comparison.pairing().before().made() == Made.RUN) {
+        } else if (comparison.pairing().before().kind() == Made.RUN) {
             html.raw("<p class=\"note\">No timelines: report.html is missing from one of the");
             html.raw(" results, or comes from a Faultline version without timelines.</p>\n");
         }
-        figures(html);
-        failures("New failures", comparison.newFailures(), html);
-        failures("Failures no longer seen", comparison.vanishedFailures(), html);
-        conditions(html);
+        writeMetrics(html);
+        writeFailures("New failures", comparison.newFailures(), html);
+        writeFailures("Failures no longer seen", comparison.vanishedFailures(), html);
+        writeConditions(html);
     }
 
-    private void banner(Html html) {
+    private void writeBanner(Html html) {
         var outcome = comparison.outcome();
         var word = outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         var reason = new ComparisonText(comparison).reason(outcome);
@@ -118,19 +121,19 @@ record ComparisonPage(
                             case DIFFERENT, NO_DIFFERENCE_SHOWN -> '≠';
                         },
                         "compare",
-                        Html.capital(word),
+                        Html.capitalise(word),
                         comparison.pairing().after().name(),
-                        Html.capital(Quantity.inMilliseconds(reason)) + ".")
+                        Html.capitalise(Quantity.inMilliseconds(reason)) + ".")
                 .write(new LinkedHashMap<>(), html);
     }
 
-    private void side(String name, StoredRuns runs, Html html) {
+    private void writeSide(String name, StoredRuns runs, Html html) {
         html.raw("<div class=\"card\"><h3>" + name + "</h3><p><code>");
         html.text(runs.path().toString());
         html.raw("</code></p>\n");
         var rows = runs.cells().stream().flatMap(cell -> cell.rows().stream()).toList();
-        if (runs.made() == Made.RUN) {
-            run(rows.getFirst(), html);
+        if (runs.kind() == Made.RUN) {
+            writeRun(rows.getFirst(), html);
         } else {
             long failed = rows.stream().filter(Row::isFailure).count();
             html.element(
@@ -144,14 +147,14 @@ record ComparisonPage(
         html.raw("</div>\n");
     }
 
-    private static void run(Row row, Html html) {
+    private static void writeRun(Row row, Html html) {
         var answer = Kind.name(row.answer());
         html.raw("<p><span class=\"badge " + answer + "\">" + row.answer().mark() + " " + answer);
         html.raw("</span> seed " + row.seed() + "</p>");
         if (!row.findings().isEmpty()) {
             html.raw("<ul>");
             row.findings().entrySet().stream()
-                    .limit(MOST_FINDINGS)
+                    .limit(MAX_FINDINGS)
                     .forEach(finding -> {
                         html.raw("<li><code>");
                         html.text(finding.getKey());
@@ -160,17 +163,17 @@ record ComparisonPage(
                         html.raw("</li>");
                     });
             html.raw("</ul>");
-            if (row.findings().size() > MOST_FINDINGS) {
-                html.element("p", "… and " + (row.findings().size() - MOST_FINDINGS) + " more");
+            if (row.findings().size() > MAX_FINDINGS) {
+                html.element("p", "… and " + (row.findings().size() - MAX_FINDINGS) + " more");
             }
         }
     }
 
-    private void settings(Html html) {
-        var settings = comparison.settings();
+    private void writeSettings(Html html) {
+        var settings = comparison.changedSettings();
         if (!settings.isEmpty()) {
-            CampaignHtml.section("Settings that differ", html);
-            table(
+            CampaignHtml.writeSectionHeading("Settings that differ", html);
+            writeTable(
                     List.of("Setting", "Base", "New"),
                     settings.stream()
                             .map(it -> List.of(it.path(), orNone(it.before()), orNone(it.after())))
@@ -183,41 +186,43 @@ record ComparisonPage(
         return value.isEmpty() ? "–" : value;
     }
 
-    private static void table(List<String> columns, List<List<String>> rows, Html html) {
+    private static void writeTable(List<String> columns, List<List<String>> rows, Html html) {
         html.raw("<div class=\"card\">");
-        var table = html.table("", rows.subList(0, Math.min(MOST_ROWS, rows.size()))).focusable();
-        columns.forEach(table::text);
-        table.rows(row -> {
+        var table = html.table("", rows.subList(0, Math.min(MAX_ROWS, rows.size()))).focusable();
+        columns.forEach(table::textColumns);
+        table.writeRows(row -> {
             html.write("<td><code>%s</code></td>", row.getFirst());
             for (int i = 1; i < row.size(); i++) {
                 html.write("<td data-column=\"%s\">%s</td>", columns.get(i), row.get(i));
             }
         });
-        if (rows.size() > MOST_ROWS) {
-            html.element("p", "… and " + (rows.size() - MOST_ROWS) + " more");
+        if (rows.size() > MAX_ROWS) {
+            html.element("p", "… and " + (rows.size() - MAX_ROWS) + " more");
         }
         html.raw("</div>\n");
     }
 
-    private static void fork(FirstDivergence fork, Html html) {
-        CampaignHtml.section("First divergence", html);
-        if (fork.isNone()) {
+    private static void writeDivergence(FirstDivergence fork, Html html) {
+        CampaignHtml.writeSectionHeading("First divergence", html);
+        if (fork.isIdentical()) {
             html.element("p", "None: both reports show the same events.");
             return;
         }
         html.write(
                 "<p class=\"look\">%s</p>",
-                fork.alike() == 0
+                fork.commonPrefixLength() == 0
                         ? "The runs differ from the first event."
                         : "The runs diverge after %s:"
-                                .formatted(Quantity.count(fork.alike(), "identical event")));
+                                .formatted(
+                                        Quantity.count(
+                                                fork.commonPrefixLength(), "identical event")));
         html.raw("<div class=\"pair\">");
-        events("Base", 1, fork.before(), html);
-        events("New", 2, fork.after(), html);
+        writeEvents("Base", 1, fork.baseEvents(), html);
+        writeEvents("New", 2, fork.newEvents(), html);
         html.raw("</div>\n");
     }
 
-    private static void events(String name, int side, List<Event> events, Html html) {
+    private static void writeEvents(String name, int side, List<Event> events, Html html) {
         html.raw("<div class=\"card\"><h3>" + name + "</h3><ol>");
         for (var event : events) {
             html.raw("<li><a href=\"#" + side + "-event-" + event.index() + "\">");
@@ -230,34 +235,34 @@ record ComparisonPage(
         html.raw("</ol></div>");
     }
 
-    private void figures(Html html) {
-        var shown = comparison.shown();
-        var table = shown.isEmpty() ? comparison.measured() : shown;
+    private void writeMetrics(Html html) {
+        var shown = comparison.significantChanges();
+        var table = shown.isEmpty() ? comparison.nonzeroDifferences() : shown;
         if (table.isEmpty()) {
             return;
         }
-        CampaignHtml.section(
+        CampaignHtml.writeSectionHeading(
                 shown.isEmpty()
                         ? "Metrics that differ, possibly due to noise"
                         : "Metrics that differ significantly",
                 html);
-        table(
+        writeTable(
                 COLUMNS,
                 table.stream()
                         .map(it -> {
-                            var row = new ArrayList<>(it.written());
-                            row.addFirst(it.figure().name());
+                            var row = new ArrayList<>(it.tableCells());
+                            row.addFirst(it.metric().name());
                             return List.copyOf(row);
                         })
                         .toList(),
                 html);
-        CampaignHtml.meanings(table.stream().map(it -> it.figure().name()).toList(), html);
+        CampaignHtml.writeDefinitions(table.stream().map(it -> it.metric().name()).toList(), html);
     }
 
-    private static void failures(String title, List<Failures> failures, Html html) {
+    private static void writeFailures(String title, List<Failures> failures, Html html) {
         if (!failures.isEmpty()) {
-            CampaignHtml.section(title, html);
-            table(
+            CampaignHtml.writeSectionHeading(title, html);
+            writeTable(
                     List.of("Failure", "Runs", "Example seed"),
                     failures.stream()
                             .map(it ->
@@ -270,10 +275,10 @@ record ComparisonPage(
         }
     }
 
-    private void conditions(Html html) {
-        if (!comparison.isDefault()) {
-            CampaignHtml.section("Regression conditions", html);
-            table(
+    private void writeConditions(Html html) {
+        if (!comparison.usesDefaultConditions()) {
+            CampaignHtml.writeSectionHeading("Regression conditions", html);
+            writeTable(
                     List.of("Condition", "Result"),
                     comparison.conditions().entrySet().stream()
                             .map(it ->

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 /// then the settings, metrics and failures that differ, shortened to about one screen.
 record ComparisonText(Comparison comparison) {
 
-    private static final int MOST_FIGURES = 12;
-    private static final int MOST_LINES = 8;
-    private static final int MOST_SEEDS = 5;
-    private static final String GAP = "  ";
-    private static final int LABEL = 12;
+    private static final int MAX_METRICS = 12;
+    private static final int MAX_LINES = 8;
+    private static final int MAX_SEEDS = 5;
+    private static final String COLUMN_GAP = "  ";
+    private static final int LABEL_WIDTH = 12;
 
     String text() {
         var lines = new ArrayList<String>();
@@ -31,37 +31,37 @@ record ComparisonText(Comparison comparison) {
         new ImpactComparison(comparison.pairing())
                 .table()
                 .ifPresent(table -> {
-                    lines.addAll(table.lines(MOST_FIGURES, "--json and --page"));
+                    lines.addAll(table.lines(MAX_METRICS, "--json and --page"));
                     lines.add("");
                 });
-        lines.add(row("base", runs(comparison.pairing().before())));
-        lines.add(row("new", runs(comparison.pairing().after())));
-        lines.add(row("compared", compared()));
-        comparison.leftOut().forEach(remark -> lines.add(row("note", remark)));
-        settings(lines);
+        lines.add(row("base", describeRuns(comparison.pairing().before())));
+        lines.add(row("new", describeRuns(comparison.pairing().after())));
+        lines.add(row("compared", describeComparedRuns()));
+        comparison.caveats().forEach(remark -> lines.add(row("note", remark)));
+        addSettings(lines);
         comparison
                 .logs()
                 .ifPresent(logs -> {
                     lines.add("");
                     lines.addAll(logs.text());
                 });
-        figures(lines);
-        failures(lines, "new failure", comparison.newFailures());
-        failures(lines, "disappeared", comparison.vanishedFailures());
-        verdicts(lines);
-        conditions(lines);
+        addMetricsTable(lines);
+        addFailures(lines, "new failure", comparison.newFailures());
+        addFailures(lines, "disappeared", comparison.vanishedFailures());
+        addVerdicts(lines);
+        addConditions(lines);
         return String.join("\n", lines) + "\n";
     }
 
     private static String row(String label, String text) {
-        return GAP + label + " ".repeat(LABEL - label.length()) + GAP + text;
+        return COLUMN_GAP + label + " ".repeat(LABEL_WIDTH - label.length()) + COLUMN_GAP + text;
     }
 
     private String headline() {
         var outcome = comparison.outcome();
         var name = comparison.pairing().after().name();
         return outcome.name().replace('_', ' ')
-                + GAP
+                + COLUMN_GAP
                 + (name.isEmpty() ? "" : name + ": ")
                 + reason(outcome);
     }
@@ -69,29 +69,30 @@ record ComparisonText(Comparison comparison) {
     /// The reason for an outcome, for the headline.
     String reason(Outcome outcome) {
         return switch (outcome) {
-            case REGRESSION -> regression();
+            case REGRESSION -> describeRegression();
             case NOTHING_COMPARED -> "no run has a counterpart on the other side";
             case IDENTICAL ->
-                    Quantity.count(comparison.pairing().runs().size(), "run")
+                    Quantity.count(comparison.pairing().allPairs().size(), "run")
                             + " unchanged, event for event";
             case DIFFERENT ->
-                    comparison.isJudgedOtherwise()
+                    comparison.hasConclusiveVerdictChange()
                             ? String.join(", ", changedVerdicts())
                                     + (comparison.pairing().isIdentical()
                                             ? ", although the events are identical"
                                             : "")
-                            : sentence(comparison.shown().getFirst()) + andVerdicts();
+                            : describeDifference(comparison.significantChanges().getFirst())
+                                    + verdictChangesSuffix();
             case NO_DIFFERENCE_SHOWN ->
-                    (comparison.verdicts().isEmpty()
+                    (comparison.seedsByVerdictChange().isEmpty()
                                     ? ""
                                     : String.join(", ", changedVerdicts()) + "; ")
-                            + notShown(comparison.pairing().pairs().size());
+                            + describeInsignificance(comparison.pairing().pairs().size());
         };
     }
 
-    private String notShown(int pairs) {
+    private String describeInsignificance(int pairs) {
         var all = Quantity.count(pairs, "pair") + " of runs";
-        if (comparison.measured().isEmpty()) {
+        if (comparison.nonzeroDifferences().isEmpty()) {
             return "no metric differs in " + all;
         }
         return "no significant difference with "
@@ -101,14 +102,16 @@ record ComparisonText(Comparison comparison) {
                         : "");
     }
 
-    private String andVerdicts() {
-        return comparison.verdicts().isEmpty() ? "" : "; " + String.join(", ", changedVerdicts());
+    private String verdictChangesSuffix() {
+        return comparison.seedsByVerdictChange().isEmpty()
+                ? ""
+                : "; " + String.join(", ", changedVerdicts());
     }
 
     /// Changes such as `violated → held`, with counts if several runs are compared.
     private List<String> changedVerdicts() {
-        boolean isOne = comparison.pairing().runs().size() == 1;
-        return comparison.verdicts().entrySet().stream()
+        boolean isOne = comparison.pairing().allPairs().size() == 1;
+        return comparison.seedsByVerdictChange().entrySet().stream()
                 .map(it ->
                         it.getKey()
                                 + (isOne
@@ -117,60 +120,62 @@ record ComparisonText(Comparison comparison) {
                 .toList();
     }
 
-    private String regression() {
+    private String describeRegression() {
         for (var condition : comparison.conditions().entrySet()) {
             if (condition.getValue() == Answer.MET) {
                 var figure = condition.getKey().figure();
                 return (figure.equals(ChangeCondition.NEW_SIGNATURES)
                                 ? Quantity.count(
                                         comparison.newFailures().size(), "new failure signature")
-                                : sentence(comparison.pairing().difference(figure)))
-                        + andVerdicts();
+                                : describeDifference(comparison.pairing().difference(figure)))
+                        + verdictChangesSuffix();
             }
         }
-        var pair = comparison.pairing().runs().getFirst();
+        var pair = comparison.pairing().allPairs().getFirst();
         var findings = pair.after().findings().entrySet().stream().findFirst();
-        return comparison.verdicts().isEmpty()
+        return comparison.seedsByVerdictChange().isEmpty()
                 ? "the run exits with %s, previously %s"
                         .formatted(pair.after().exitCode(), pair.before().exitCode())
-                : comparison.verdicts().firstEntry().getKey()
+                : comparison.seedsByVerdictChange().firstEntry().getKey()
                         + findings.map(it -> ": " + it.getKey() + ", " + it.getValue()).orElse("");
     }
 
-    private static String sentence(PairedDifference difference) {
-        var figure = difference.figure();
-        if (figure.equals(ComparedMetric.FAILING)) {
+    private static String describeDifference(PairedDifference difference) {
+        var figure = difference.metric();
+        if (figure.equals(ComparedMetric.FAILURE_RATE)) {
             return "%s of runs fail, previously %s"
-                    .formatted(figure.written(difference.to()), figure.written(difference.from()));
+                    .formatted(
+                            figure.formatValue(difference.newValue()),
+                            figure.formatValue(difference.baseValue()));
         }
         return "%s %s from %s to %s"
                 .formatted(
                         figure,
                         difference.change() > 0 ? "rose" : "fell",
-                        figure.written(difference.from()),
-                        figure.written(difference.to()));
+                        figure.formatValue(difference.baseValue()),
+                        figure.formatValue(difference.newValue()));
     }
 
-    private static String runs(StoredRuns runs) {
+    private static String describeRuns(StoredRuns runs) {
         long count = runs.cells().stream().mapToLong(cell -> cell.rows().size()).sum();
         return runs.path()
                 + ": "
                 + Quantity.count(count, "run")
-                + (count == 0 ? "" : ", " + seeds(runs.seeds()))
+                + (count == 0 ? "" : ", " + formatSeeds(runs.seeds()))
                 + (runs.cells().size() > 1
                         ? ", in " + Quantity.count(runs.cells().size(), "cell")
                         : "");
     }
 
-    private static String seeds(Seeds seeds) {
+    private static String formatSeeds(Seeds seeds) {
         var text = seeds.toString();
         return (seeds.count() == 1 ? "seed " : "seeds ")
-                + (seeds.ranges().size() > MOST_SEEDS
+                + (seeds.ranges().size() > MAX_SEEDS
                         ? seeds.ranges().getFirst() + ", …, " + seeds.ranges().getLast()
                         : text);
     }
 
-    private String compared() {
+    private String describeComparedRuns() {
         var pairing = comparison.pairing();
         int pairs = pairing.pairs().size();
         return pairs == 0
@@ -180,92 +185,93 @@ record ComparisonText(Comparison comparison) {
                                 ? " in " + Quantity.count(pairing.cells().size(), "cell")
                                 : " of runs")
                         + (pairing.sameSeeds()
-                                ? ", paired by seed: " + seeds(pairing.seeds())
+                                ? ", paired by seed: " + formatSeeds(pairing.seeds())
                                 : ", paired in seed order");
     }
 
-    private void settings(List<String> lines) {
+    private void addSettings(List<String> lines) {
         if (!comparison.knowsSettings()) {
             lines.add(row("settings", "unknown; scenario.resolved.yaml is missing"));
             return;
         }
-        var settings = comparison.settings();
+        var settings = comparison.changedSettings();
         if (settings.isEmpty()) {
             lines.add(row("settings", "identical"));
         }
         settings.stream()
-                .limit(MOST_LINES)
-                .map(ComparisonText::written)
+                .limit(MAX_LINES)
+                .map(ComparisonText::formatSetting)
                 .forEach(text -> lines.add(row("setting", text)));
-        more(lines, settings.size());
+        addOmittedCount(lines, settings.size());
     }
 
-    private static String written(Setting setting) {
+    private static String formatSetting(Setting setting) {
         return setting.path()
                 + ": "
                 + (setting.after().isEmpty() ? "not set" : setting.after())
                 + (setting.before().isEmpty() ? ", was not set" : ", was " + setting.before());
     }
 
-    private static void more(List<String> lines, int all) {
-        if (all > MOST_LINES) {
-            lines.add(row("", "and " + (all - MOST_LINES) + " more"));
+    private static void addOmittedCount(List<String> lines, int all) {
+        if (all > MAX_LINES) {
+            lines.add(row("", "and " + (all - MAX_LINES) + " more"));
         }
     }
 
     /// Adds the table of significant differences, or of all differences if none is significant.
-    private void figures(List<String> lines) {
-        var shown = comparison.shown();
-        var measured = comparison.measured();
+    private void addMetricsTable(List<String> lines) {
+        var shown = comparison.significantChanges();
+        var measured = comparison.nonzeroDifferences();
         var table = shown.isEmpty() ? measured : shown;
         if (!table.isEmpty()) {
             lines.add("");
             var rows = new ArrayList<String[]>();
             var title = shown.isEmpty() ? "measured, may be noise" : "significant";
             rows.add(new String[] {title, "base", "new", "change", "95 % interval"});
-            table.stream().limit(MOST_FIGURES).map(ComparisonText::cells).forEach(rows::add);
-            align(lines, rows);
+            table.stream().limit(MAX_METRICS).map(ComparisonText::cells).forEach(rows::add);
+            addAlignedRows(lines, rows);
         }
-        int further = comparison.differences().size() - Math.min(table.size(), MOST_FIGURES);
+        int further = comparison.differences().size() - Math.min(table.size(), MAX_METRICS);
         if (comparison.pairing().pairs().isEmpty() || further == 0) {
             return;
         }
         var others = new ArrayList<String>();
-        add(others, table.size() - MOST_FIGURES, "like these");
-        add(others, shown.isEmpty() ? 0 : measured.size() - shown.size(), "not significant");
-        add(others, comparison.differences().size() - measured.size(), "unchanged");
-        lines.add(GAP + "other metrics: " + String.join(", ", others));
+        addCount(others, table.size() - MAX_METRICS, "like these");
+        addCount(others, shown.isEmpty() ? 0 : measured.size() - shown.size(), "not significant");
+        addCount(others, comparison.differences().size() - measured.size(), "unchanged");
+        lines.add(COLUMN_GAP + "other metrics: " + String.join(", ", others));
     }
 
-    private static void add(List<String> counts, int count, String what) {
+    private static void addCount(List<String> counts, int count, String what) {
         if (count > 0) {
             counts.add(count + " " + what);
         }
     }
 
     private static String[] cells(PairedDifference difference) {
-        return Stream.concat(Stream.of(difference.figure().name()), difference.written().stream())
+        return Stream.concat(
+                        Stream.of(difference.metric().name()), difference.tableCells().stream())
                 .toArray(String[]::new);
     }
 
-    private static void align(List<String> lines, List<String[]> rows) {
+    private static void addAlignedRows(List<String> lines, List<String[]> rows) {
         var widths = new int[rows.getFirst().length];
         rows.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], row[i].length())));
         for (var row : rows) {
             var line = new StringBuilder();
             for (int i = 0; i < row.length; i++) {
-                line.append(GAP).append(row[i]).repeat(" ", widths[i] - row[i].length());
+                line.append(COLUMN_GAP).append(row[i]).repeat(" ", widths[i] - row[i].length());
             }
             lines.add(line.toString().stripTrailing());
         }
     }
 
-    private static void failures(List<String> lines, String label, List<Failures> failures) {
+    private static void addFailures(List<String> lines, String label, List<Failures> failures) {
         if (!failures.isEmpty()) {
             lines.add("");
         }
         failures.stream()
-                .limit(MOST_LINES)
+                .limit(MAX_LINES)
                 .map(it ->
                         "%s × %s; seed %s"
                                 .formatted(
@@ -273,30 +279,30 @@ record ComparisonText(Comparison comparison) {
                                         it.signature(),
                                         it.example().seed()))
                 .forEach(text -> lines.add(row(label, text)));
-        more(lines, failures.size());
+        addOmittedCount(lines, failures.size());
     }
 
-    private void verdicts(List<String> lines) {
-        var changed = comparison.verdicts();
+    private void addVerdicts(List<String> lines) {
+        var changed = comparison.seedsByVerdictChange();
         if (!changed.isEmpty()) {
             lines.add("");
         }
         for (var verdict : changed.entrySet()) {
-            lines.add(row("verdict", verdict.getKey() + ": " + seeds(verdict)));
+            lines.add(row("verdict", verdict.getKey() + ": " + formatSeeds(verdict)));
         }
     }
 
-    private static String seeds(Map.Entry<String, List<Long>> verdict) {
+    private static String formatSeeds(Map.Entry<String, List<Long>> verdict) {
         var all = verdict.getValue();
-        var first = all.stream().limit(MOST_SEEDS).map(seed -> Long.toString(seed)).toList();
+        var first = all.stream().limit(MAX_SEEDS).map(seed -> Long.toString(seed)).toList();
         return Quantity.count(all.size(), "run")
                 + (all.size() == 1 ? ", seed " : ", seeds ")
                 + String.join(", ", first)
-                + (all.size() > MOST_SEEDS ? ", …" : "");
+                + (all.size() > MAX_SEEDS ? ", …" : "");
     }
 
-    private void conditions(List<String> lines) {
-        if (comparison.isDefault()) {
+    private void addConditions(List<String> lines) {
+        if (comparison.usesDefaultConditions()) {
             return;
         }
         lines.add("");

@@ -7,39 +7,39 @@ import java.util.List;
 /// The first point at which two compared runs diverge, found by walking the event lists of their
 /// HTML reports in step.
 ///
-/// @param alike the number of identical events before the divergence
-/// @param before the next few events of the base run; empty if it has ended
-/// @param after the next few events of the new run
-record FirstDivergence(int alike, List<Event> before, List<Event> after) {
+/// @param commonPrefixLength the number of identical events before the divergence
+/// @param baseEvents the next few events of the base run; empty if it has ended
+/// @param newEvents the next few events of the new run
+record FirstDivergence(int commonPrefixLength, List<Event> baseEvents, List<Event> newEvents) {
 
-    private static final int MOST = 4;
+    private static final int MAX_EVENTS = 4;
 
     /// Ignores the kinds of event that either report has truncated, since they prove no difference.
     static FirstDivergence of(StoredTimeline before, StoredTimeline after) {
-        var one = common(before, after);
-        var other = common(after, before);
+        var one = comparableEvents(before, after);
+        var other = comparableEvents(after, before);
         int alike = 0;
         while (alike < Math.min(one.size(), other.size())
-                && one.get(alike).isLike(other.get(alike))) {
+                && one.get(alike).matches(other.get(alike))) {
             alike++;
         }
-        return new FirstDivergence(alike, next(one, alike), next(other, alike));
+        return new FirstDivergence(alike, nextEvents(one, alike), nextEvents(other, alike));
     }
 
-    private static List<Event> common(StoredTimeline page, StoredTimeline other) {
+    private static List<Event> comparableEvents(StoredTimeline page, StoredTimeline other) {
         return page.events().stream()
                 .filter(event ->
-                        !page.leftOut().contains(event.pattern())
-                                && !other.leftOut().contains(event.pattern()))
+                        !page.truncatedPatterns().contains(event.pattern())
+                                && !other.truncatedPatterns().contains(event.pattern()))
                 .toList();
     }
 
-    private static List<Event> next(List<Event> events, int from) {
-        return events.subList(from, Math.min(from + MOST, events.size()));
+    private static List<Event> nextEvents(List<Event> events, int from) {
+        return events.subList(from, Math.min(from + MAX_EVENTS, events.size()));
     }
 
     /// Whether the runs never diverge.
-    boolean isNone() {
-        return before.isEmpty() && after.isEmpty();
+    boolean isIdentical() {
+        return baseEvents.isEmpty() && newEvents.isEmpty();
     }
 }

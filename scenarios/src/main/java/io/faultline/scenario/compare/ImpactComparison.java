@@ -25,8 +25,8 @@ record ImpactComparison(Pairing pairing) {
     }
 
     private Optional<ImpactTable> table(Function<Pairing.Pair, Row> side) {
-        var runs = pairing.runs();
-        return pairing.before().made() == Made.RUN && !runs.isEmpty()
+        var runs = pairing.allPairs();
+        return pairing.before().kind() == Made.RUN && !runs.isEmpty()
                 ? side.apply(runs.getFirst()).impact().map(ImpactWording::table)
                 : distribution(side).table(runs.size());
     }
@@ -36,11 +36,11 @@ record ImpactComparison(Pairing pairing) {
     }
 
     private ImpactDistribution distribution(Function<Pairing.Pair, Row> side) {
-        if (pairing.before().made() == Made.SWEEP) {
+        if (pairing.before().kind() == Made.SWEEP) {
             return ImpactDistribution.EMPTY;
         }
         return ImpactDistribution.merge(
-                pairing.runs().stream()
+                pairing.allPairs().stream()
                         .map(side)
                         .flatMap(row ->
                                 row

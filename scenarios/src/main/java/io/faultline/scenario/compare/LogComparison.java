@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 /// not how it reacts; such templates are listed only if nothing else differs.
 ///
 /// @param lines the earliest differences and the earliest warnings, in order of time
-/// @param omitted the number of other differences
-record LogComparison(List<Line> lines, int omitted) {
+/// @param omittedLines the number of other differences
+record LogComparison(List<Line> lines, int omittedLines) {
 
     private static final String TITLE = "Log lines of only one run";
-    private static final int EARLIEST = 5;
-    private static final int WARNINGS = 10;
+    private static final int MAX_EARLIEST_LINES = 5;
+    private static final int MAX_WARNINGS = 10;
 
     /// @param side `base` or `new`
     /// @param host empty for a fault
@@ -47,16 +47,19 @@ record LogComparison(List<Line> lines, int omitted) {
         all = all.isEmpty() ? differences(before, after, true) : all;
         var shown =
                 Stream.concat(
-                                all.stream().limit(EARLIEST),
-                                all.stream().skip(EARLIEST).filter(Line::isWarning).limit(WARNINGS))
+                                all.stream().limit(MAX_EARLIEST_LINES),
+                                all.stream()
+                                        .skip(MAX_EARLIEST_LINES)
+                                        .filter(Line::isWarning)
+                                        .limit(MAX_WARNINGS))
                         .toList();
         return Optional.of(new LogComparison(shown, all.size() - shown.size()));
     }
 
     private static List<Line> differences(Log before, Log after, boolean includesStart) {
         return Stream.concat(
-                        before.without(after, "base", includesStart),
-                        after.without(before, "new", includesStart))
+                        before.linesNotIn(after, "base", includesStart),
+                        after.linesNotIn(before, "new", includesStart))
                 .sorted(Comparator.comparing(Line::time))
                 .toList();
     }
@@ -86,8 +89,8 @@ record LogComparison(List<Line> lines, int omitted) {
             digest.add(line.time(), line.host(), line.text());
         }
 
-        Stream<Line> without(Log other, String side, boolean includesStart) {
-            return digest.without(other.digest).stream()
+        Stream<Line> linesNotIn(Log other, String side, boolean includesStart) {
+            return digest.entriesNotIn(other.digest).stream()
                     .filter(it ->
                             includesStart
                                     || firstFault != null
@@ -102,7 +105,7 @@ record LogComparison(List<Line> lines, int omitted) {
         }
     }
 
-    private String remark() {
+    private String caption() {
         return lines.isEmpty()
                 ? "none: the logs differ at most in numbers, order and repetitions"
                 : "the first few, then warnings; words with digits are ignored";
@@ -110,15 +113,15 @@ record LogComparison(List<Line> lines, int omitted) {
 
     List<String> text() {
         var text = new ArrayList<String>();
-        text.add("  " + TITLE + " (" + remark() + ")");
+        text.add("  " + TITLE + " (" + caption() + ")");
         int width = lines.stream().mapToInt(it -> it.host.length()).max().orElse(0) + 1;
         for (var line : lines) {
             text.add(
                     ("    %-4s %9s  %-" + width + "s %s")
                             .formatted(line.side, time(line), line.host, line.text));
         }
-        if (omitted > 0) {
-            text.add("    … and " + Quantity.count(omitted) + " more");
+        if (omittedLines > 0) {
+            text.add("    … and " + Quantity.count(omittedLines) + " more");
         }
         return text;
     }
@@ -128,24 +131,24 @@ record LogComparison(List<Line> lines, int omitted) {
     }
 
     JsonObject json() {
-        return new JsonObject().with("lines", lines).with("omitted", omitted);
+        return new JsonObject().with("lines", lines).with("omitted", omittedLines);
     }
 
     void write(Html html) {
-        CampaignHtml.section(TITLE, html);
-        html.write("<div class=\"card\"><p class=\"note\">%s.</p>\n", Html.capital(remark()));
+        CampaignHtml.writeSectionHeading(TITLE, html);
+        html.write("<div class=\"card\"><p class=\"note\">%s.</p>\n", Html.capitalise(caption()));
         if (!lines.isEmpty()) {
-            var table = html.table("", lines).focusable().text("Run").numbers("Time");
-            table.text("Host", "Line");
-            table.rows(line -> {
+            var table = html.table("", lines).focusable().textColumns("Run").numberColumns("Time");
+            table.textColumns("Host", "Line");
+            table.writeRows(line -> {
                 html.write("<td>%s</td>", line.side);
-                html.number("Time", time(line));
+                html.numberCell("Time", time(line));
                 html.write("<td>%s</td><td><code>%s</code></td>", line.host, line.text);
             });
             html.raw("\n");
         }
-        if (omitted > 0) {
-            html.element("p", "… and " + Quantity.count(omitted) + " more.");
+        if (omittedLines > 0) {
+            html.element("p", "… and " + Quantity.count(omittedLines) + " more.");
         }
         html.raw("</div>\n");
     }

@@ -9,23 +9,23 @@ import java.util.Optional;
 /// The change of one metric between base and new results, with its p-value and confidence interval.
 public interface MetricChange {
 
-    ComparedMetric figure();
+    ComparedMetric metric();
 
     /// The number of run pairs that have the metric.
     int pairs();
 
     /// The value in the base results.
-    double from();
+    double baseValue();
 
     /// The value in the new results.
-    double to();
+    double newValue();
 
     default double change() {
-        return to() - from();
+        return newValue() - baseValue();
     }
 
     /// Whether nothing differs.
-    boolean isNone();
+    boolean isUnchanged();
 
     /// The p-value: the probability that noise alone gives a difference at least this large.
     double pValue();
@@ -34,34 +34,43 @@ public interface MetricChange {
     Optional<Confidence> interval();
 
     /// The change as a fraction of the base value; infinite for a change from 0.
-    default double relative() {
+    default double relativeChange() {
         double change = change();
-        return change == 0 ? 0 : change / Math.abs(from());
+        return change == 0 ? 0 : change / Math.abs(baseValue());
     }
 
     /// The absolute change, relative to the larger magnitude of the two values.
-    default double size() {
-        return change() == 0 ? 0 : Math.abs(change()) / Math.max(Math.abs(from()), Math.abs(to()));
+    default double relativeMagnitude() {
+        return change() == 0
+                ? 0
+                : Math.abs(change()) / Math.max(Math.abs(baseValue()), Math.abs(newValue()));
     }
 
     /// A short description, as in `elections 7 → 3`.
-    default String sentence() {
-        return "%s %s → %s".formatted(figure(), figure().written(from()), figure().written(to()));
+    default String describe() {
+        return "%s %s → %s"
+                .formatted(
+                        metric(),
+                        metric().formatValue(baseValue()),
+                        metric().formatValue(newValue()));
     }
 
     /// Table cells for both values, the change and its interval.
-    default List<String> written() {
-        double relative = relative();
+    default List<String> tableCells() {
+        double relative = relativeChange();
         return List.of(
-                figure().written(from()),
-                figure().written(to()),
-                figure().change(change())
+                metric().formatValue(baseValue()),
+                metric().formatValue(newValue()),
+                metric().formatChange(change())
                         + (Double.isInfinite(relative)
-                                        || figure().unit() == ComparedMetric.Unit.SHARE
+                                        || metric().unit() == ComparedMetric.Unit.SHARE
                                 ? ""
                                 : String.format(Locale.ROOT, " (%+.1f %%)", 100 * relative)),
                 interval()
-                        .map(it -> figure().change(it.low()) + " to " + figure().change(it.high()))
+                        .map(it ->
+                                metric().formatChange(it.low())
+                                        + " to "
+                                        + metric().formatChange(it.high()))
                         .orElse(""));
     }
 }

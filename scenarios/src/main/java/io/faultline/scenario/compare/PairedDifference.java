@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
 /// The paired samples of one metric in base and new results. Computes the mean change, its p-value
 /// (with [SignFlipTest]) and its confidence interval.
 ///
-/// @param figure the metric
+/// @param metric the metric
 /// @param before the base values, one for each pair of runs
 /// @param after the new values, in the same order
-public record PairedDifference(ComparedMetric figure, double[] before, double[] after)
+public record PairedDifference(ComparedMetric metric, double[] before, double[] after)
         implements MetricChange {
 
-    private static final double MISSED = 0.05;
+    private static final double ALPHA = 0.05;
 
     @Override
     public int pairs() {
@@ -25,42 +25,42 @@ public record PairedDifference(ComparedMetric figure, double[] before, double[] 
     }
 
     @Override
-    public double from() {
+    public double baseValue() {
         return Arrays.stream(before).average().orElse(Double.NaN);
     }
 
     @Override
-    public double to() {
+    public double newValue() {
         return Arrays.stream(after).average().orElse(Double.NaN);
     }
 
     @Override
     public double change() {
-        return Arrays.stream(beyond(1, 0)).average().orElse(Double.NaN);
+        return Arrays.stream(excessOverBound(1, 0)).average().orElse(Double.NaN);
     }
 
     @Override
-    public boolean isNone() {
-        return Arrays.stream(beyond(1, 0)).allMatch(value -> value == 0);
+    public boolean isUnchanged() {
+        return Arrays.stream(excessOverBound(1, 0)).allMatch(value -> value == 0);
     }
 
     /// The number of pairs in which the metric increases.
-    long larger() {
-        return Arrays.stream(beyond(1, 0)).filter(value -> value > 0).count();
+    long increaseCount() {
+        return Arrays.stream(excessOverBound(1, 0)).filter(value -> value > 0).count();
     }
 
     /// The number of pairs in which the metric decreases.
-    long smaller() {
-        return Arrays.stream(beyond(1, 0)).filter(value -> value < 0).count();
+    long decreaseCount() {
+        return Arrays.stream(excessOverBound(1, 0)).filter(value -> value < 0).count();
     }
 
     @Override
     public double pValue() {
-        return SignFlipTest.pValue(beyond(1, 0));
+        return SignFlipTest.pValue(excessOverBound(1, 0));
     }
 
     /// Returns `after - (times * before + more)` for each pair.
-    double[] beyond(double times, double more) {
+    double[] excessOverBound(double times, double more) {
         return IntStream.range(0, before.length)
                 .mapToDouble(i -> after[i] - times * before[i] - more)
                 .toArray();
@@ -71,28 +71,28 @@ public record PairedDifference(ComparedMetric figure, double[] before, double[] 
     /// metrics use Student's t interval (1908).
     @Override
     public Optional<Confidence> interval() {
-        if (pairs() < 2 || isNone()) {
+        if (pairs() < 2 || isUnchanged()) {
             return Optional.empty();
         }
-        var differences = beyond(1, 0);
+        var differences = excessOverBound(1, 0);
         boolean isOfSigns =
-                figure.equals(ComparedMetric.FAILING)
+                metric.equals(ComparedMetric.FAILURE_RATE)
                         && Arrays.stream(differences).allMatch(value -> value == Math.rint(value));
-        return Optional.of(isOfSigns ? ofSigns() : Confidence.ofMean(differences));
+        return Optional.of(isOfSigns ? signBasedInterval() : Confidence.ofMean(differences));
     }
 
-    private Confidence ofSigns() {
-        long all = larger() + smaller();
+    private Confidence signBasedInterval() {
+        long all = increaseCount() + decreaseCount();
         double low =
-                larger() == 0
+                increaseCount() == 0
                         ? 0
-                        : new BetaDistribution(null, larger(), smaller() + 1.0)
-                                .inverseCumulativeProbability(MISSED / 2);
+                        : new BetaDistribution(null, increaseCount(), decreaseCount() + 1.0)
+                                .inverseCumulativeProbability(ALPHA / 2);
         double high =
-                smaller() == 0
+                decreaseCount() == 0
                         ? 1
-                        : new BetaDistribution(null, larger() + 1.0, smaller())
-                                .inverseCumulativeProbability(1 - MISSED / 2);
+                        : new BetaDistribution(null, increaseCount() + 1.0, decreaseCount())
+                                .inverseCumulativeProbability(1 - ALPHA / 2);
         double share = (double) all / pairs();
         return new Confidence((2 * low - 1) * share, (2 * high - 1) * share);
     }

@@ -96,40 +96,40 @@ record Pairing(
     }
 
     /// All pairs of runs.
-    List<Pair> runs() {
+    List<Pair> allPairs() {
         return pairs.stream().flatMap(List::stream).toList();
     }
 
     /// Whether the runs of every pair have the same trace fingerprint.
     boolean isIdentical() {
         return sameSeeds
-                && runs().stream()
+                && allPairs().stream()
                         .allMatch(pair ->
                                 pair.before().fingerprint().equals(pair.after().fingerprint()));
     }
 
     /// The seeds that are compared.
     Seeds seeds() {
-        return Seeds.of(runs().stream().map(pair -> pair.after().seed()).distinct().toList());
+        return Seeds.of(allPairs().stream().map(pair -> pair.after().seed()).distinct().toList());
     }
 
     /// The values of a metric in the pairs in which both runs have it.
     PairedDifference difference(ComparedMetric figure) {
-        if (figure.equals(ComparedMetric.FAILING)) {
-            return difference(figure, Pairing::failing, Pairing::failing);
+        if (figure.equals(ComparedMetric.FAILURE_RATE)) {
+            return difference(figure, Pairing::failureIndicator, Pairing::failureIndicator);
         }
         return difference(
                 figure,
-                row -> orNone(before.number(row, figure.name())),
-                row -> orNone(after.number(row, figure.name())));
+                row -> orNaN(before.number(row, figure.name())),
+                row -> orNaN(after.number(row, figure.name())));
     }
 
-    private static double orNone(OptionalDouble value) {
+    private static double orNaN(OptionalDouble value) {
         return value.orElse(Double.NaN);
     }
 
-    private static double failing(Row row) {
-        return row.isOpen() ? Double.NaN : row.isFailure() ? 1 : 0;
+    private static double failureIndicator(Row row) {
+        return row.isInconclusive() ? Double.NaN : row.isFailure() ? 1 : 0;
     }
 
     private PairedDifference difference(
@@ -154,10 +154,10 @@ record Pairing(
                 valuesAfter.add(sumAfter / count);
             }
         }
-        return new PairedDifference(figure, array(valuesBefore), array(valuesAfter));
+        return new PairedDifference(figure, toArray(valuesBefore), toArray(valuesAfter));
     }
 
-    private static double[] array(List<Double> values) {
+    private static double[] toArray(List<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).toArray();
     }
 }

@@ -14,10 +14,10 @@ import java.util.Arrays;
 final class SignFlipTest {
 
     /// The most differences for which the test is exact; more use a normal approximation.
-    private static final int TRIED = 16;
+    private static final int MAX_EXACT_SAMPLES = 16;
 
     /// The relative tolerance for comparing floating-point sums.
-    private static final double ROUNDING = 1e-9;
+    private static final double RELATIVE_TOLERANCE = 1e-9;
 
     private SignFlipTest() {}
 
@@ -30,13 +30,14 @@ final class SignFlipTest {
         double sum = Math.abs(Arrays.stream(differences).sum());
         double least = Arrays.stream(sizes).min().orElseThrow();
         double most = Arrays.stream(sizes).max().orElseThrow();
-        if (most - least <= ROUNDING * most) {
+        if (most - least <= RELATIVE_TOLERANCE * most) {
             long positive = Arrays.stream(differences).filter(value -> value > 0).count();
-            return ofSigns((int) Math.min(positive, sizes.length - positive), sizes.length);
+            return signTestPValue((int) Math.min(positive, sizes.length - positive), sizes.length);
         }
-        if (sizes.length <= TRIED) {
+        if (sizes.length <= MAX_EXACT_SAMPLES) {
             long all = 1L << sizes.length - 1;
-            return (double) asLarge(sizes, 1, sizes[0], sum * (1 - ROUNDING)) / all;
+            return (double) countExtremeSums(sizes, 1, sizes[0], sum * (1 - RELATIVE_TOLERANCE))
+                    / all;
         }
         double squares = Arrays.stream(sizes).map(value -> value * value).sum();
         // Continuity correction: a flip moves the sum by at least twice the least difference.
@@ -44,16 +45,16 @@ final class SignFlipTest {
     }
 
     /// @param fewer the number of differences with the rarer sign
-    private static double ofSigns(int fewer, int all) {
+    private static double signTestPValue(int fewer, int all) {
         var signs = new BinomialDistribution(null, all, 0.5);
         return Math.min(1, 2 * signs.cumulativeProbability(fewer));
     }
 
-    private static long asLarge(double[] sizes, int next, double sum, double goal) {
+    private static long countExtremeSums(double[] sizes, int next, double sum, double goal) {
         if (next == sizes.length) {
             return Math.abs(sum) >= goal ? 1 : 0;
         }
-        return asLarge(sizes, next + 1, sum + sizes[next], goal)
-                + asLarge(sizes, next + 1, sum - sizes[next], goal);
+        return countExtremeSums(sizes, next + 1, sum + sizes[next], goal)
+                + countExtremeSums(sizes, next + 1, sum - sizes[next], goal);
     }
 }

@@ -19,25 +19,25 @@ import java.util.Set;
 /// comparison show both timelines and find their first divergence without rerunning anything.
 ///
 /// @param data the embedded timeline data
-/// @param end the end of the run, in nanoseconds
+/// @param endNanos the end of the run, in nanoseconds
 /// @param events the events, in order
 /// @param partitions the timeline bars of each shard that has its own row
-/// @param leftOut the event patterns that were too frequent for the report to list in full, with
-///   `…` for their numbers
+/// @param truncatedPatterns the event patterns that were too frequent for the report to list in
+///   full, with `…` for their numbers
 record StoredTimeline(
         String data,
-        long end,
+        long endNanos,
         List<Event> events,
         Map<String, Object> partitions,
-        Set<String> leftOut) {
+        Set<String> truncatedPatterns) {
 
-    private static final String NAME = "report.html";
+    private static final String REPORT_FILE = "report.html";
     private static final int RADIX = 36;
 
     /// Fields of an event before its numbers: index, time, sentence, actor, cause.
-    private static final int FIELDS = 5;
+    private static final int FIXED_FIELD_COUNT = 5;
 
-    private static final char NUMBER = '\u0001';
+    private static final char NUMBER_PLACEHOLDER = '\u0001';
 
     /// One event of the report.
     ///
@@ -45,7 +45,7 @@ record StoredTimeline(
     /// @param pattern its text with `…` for numbers
     record Event(long index, long nanos, String text, String pattern, String actor) {
 
-        boolean isLike(Event other) {
+        boolean matches(Event other) {
             return nanos == other.nanos && text.equals(other.text) && actor.equals(other.actor);
         }
     }
@@ -53,12 +53,15 @@ record StoredTimeline(
     /// Reads the report of a result; empty if the report is missing or has no timeline.
     ///
     /// @param results a results directory, or a file in it
-    static Optional<StoredTimeline> beside(Path results) {
+    static Optional<StoredTimeline> fromResults(Path results) {
         var page =
-                (Files.isDirectory(results) ? results.resolve(NAME) : results.resolveSibling(NAME));
+                (Files.isDirectory(results)
+                        ? results.resolve(REPORT_FILE)
+                        : results.resolveSibling(REPORT_FILE));
         try {
             return Files.exists(page)
-                    ? SynchronizedTimelines.dataOf(Files.readString(page, StandardCharsets.UTF_8))
+                    ? SynchronizedTimelines.extractData(
+                                    Files.readString(page, StandardCharsets.UTF_8))
                             .map(StoredTimeline::read)
                     : Optional.empty();
         } catch (IOException | IllegalArgumentException | ClassCastException _) {
@@ -85,7 +88,7 @@ record StoredTimeline(
                             index,
                             time,
                             text(sentence, parts),
-                            sentence.replace(NUMBER, '…'),
+                            sentence.replace(NUMBER_PLACEHOLDER, '…'),
                             actor));
         }
         var leftOut = new HashSet<String>();
@@ -104,9 +107,9 @@ record StoredTimeline(
 
     private static String text(String sentence, String... parts) {
         var text = new StringBuilder();
-        int next = FIELDS;
+        int next = FIXED_FIELD_COUNT;
         for (int i = 0; i < sentence.length(); i++) {
-            if (sentence.charAt(i) == NUMBER) {
+            if (sentence.charAt(i) == NUMBER_PLACEHOLDER) {
                 text.append(parts[next++]);
             } else {
                 text.append(sentence.charAt(i));

@@ -145,6 +145,6 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
     }
 
     private void note(Place place, String text) {
-        inputs.remarks().accept(place.problem(text).toString());
+        inputs.noteListener().accept(place.problem(text).toString());
     }
 }

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 
 /// The YAML of one Compose file, with its `<<` keys merged and its tags removed.
 ///
-/// @param resets the paths that were tagged `!reset` or `!override`, where the values of earlier
-///   files do not count
-record ComposeDocument(Mapping tree, List<List<String>> resets) {
+/// @param resetPaths the paths that were tagged `!reset` or `!override`, where the values of
+///   earlier files do not count
+record ComposeDocument(Mapping tree, List<List<String>> resetPaths) {
 
     private static final String RESET = "!reset";
     private static final String OVERRIDE = "!override";
@@ -29,7 +29,9 @@ record ComposeDocument(Mapping tree, List<List<String>> resets) {
         var resets = new ArrayList<List<String>>();
         var tree =
                 YamlReader.readTagged(file, text, Set.of(RESET, OVERRIDE), problems)
-                        .map(it -> values.mapping(untagged(merged(it, values), List.of(), resets)))
+                        .map(it ->
+                                values.mapping(
+                                        stripTags(resolveMergeKeys(it, values), List.of(), resets)))
                         .orElse(Trees.empty(Place.whole(file)));
         return new ComposeDocument(tree, List.copyOf(resets));
     }
@@ -37,9 +39,9 @@ record ComposeDocument(Mapping tree, List<List<String>> resets) {
     /// Removes from an earlier value what this file resets.
     ///
     /// @param prefix the path of that value
-    Mapping reset(Mapping earlier, List<String> prefix) {
+    Mapping applyResets(Mapping earlier, List<String> prefix) {
         var rest = earlier;
-        for (var path : resets) {
+        for (var path : resetPaths) {
             if (path.size() > prefix.size() && path.subList(0, prefix.size()).equals(prefix)) {
                 rest = Trees.remove(rest, path.subList(prefix.size(), path.size()));
             }
@@ -48,11 +50,13 @@ record ComposeDocument(Mapping tree, List<List<String>> resets) {
     }
 
     /// A mapping's own keys win over merged ones, and earlier merged mappings over later ones.
-    private static Yaml merged(Yaml node, Values values) {
+    private static Yaml resolveMergeKeys(Yaml node, Values values) {
         if (node instanceof Sequence(var place, var items)) {
-            return new Sequence(place, items.stream().map(it -> merged(it, values)).toList());
+            return new Sequence(
+                    place, items.stream().map(it -> resolveMergeKeys(it, values)).toList());
         }
-        if (!(Trees.changeAll(node, it -> merged(it.value(), values)) instanceof Mapping own)) {
+        if (!(Trees.mapValues(node, it -> resolveMergeKeys(it.value(), values))
+                instanceof Mapping own)) {
             return node;
         }
         var entries = new LinkedHashMap<String, Entry>();
@@ -68,7 +72,7 @@ record ComposeDocument(Mapping tree, List<List<String>> resets) {
         return new Mapping(own.place(), List.copyOf(entries.values()));
     }
 
-    private static Yaml untagged(Yaml node, List<String> path, List<List<String>> resets) {
+    private static Yaml stripTags(Yaml node, List<String> path, List<List<String>> resets) {
         if (!(node instanceof Mapping(var place, var entries))) {
             return node;
         }
@@ -84,7 +88,7 @@ record ComposeDocument(Mapping tree, List<List<String>> resets) {
                 kept.add(
                         new Entry(
                                 entry.key(),
-                                untagged(override.orElse(entry.value()), below, resets)));
+                                stripTags(override.orElse(entry.value()), below, resets)));
             }
         }
         return new Mapping(place, List.copyOf(kept));

@@ -30,7 +30,7 @@ final class ComposeLoader {
     private final Problems problems;
     private final Values values;
     private final Map<Path, Optional<ComposeDocument>> documents = new HashMap<>();
-    private final Set<Path> including = new HashSet<>();
+    private final Set<Path> includesInProgress = new HashSet<>();
 
     ComposeLoader(Problems problems) {
         this.problems = problems;
@@ -48,16 +48,18 @@ final class ComposeLoader {
             }
             var loaded = prepare(document.get(), directory, variables);
             var tree =
-                    Trees.change(
+                    Trees.updateValue(
                             loaded.tree,
                             SERVICES,
-                            all -> Trees.changeAll(all, it -> extended(loaded, it, 0)));
-            including.add(file.toAbsolutePath().normalize());
+                            all -> Trees.mapValues(all, it -> resolveExtends(loaded, it, 0)));
+            includesInProgress.add(file.toAbsolutePath().normalize());
             for (var include : Trees.find(tree, "include").map(Trees::items).orElse(List.of())) {
-                tree = include(tree, include, directory, variables);
+                tree = resolveInclude(tree, include, directory, variables);
             }
-            including.remove(file.toAbsolutePath().normalize());
-            project = ComposeMerge.merge(document.get().reset(project, List.of()), tree, List.of());
+            includesInProgress.remove(file.toAbsolutePath().normalize());
+            project =
+                    ComposeMerge.merge(
+                            document.get().applyResets(project, List.of()), tree, List.of());
         }
         return project;
     }
@@ -105,11 +107,11 @@ final class ComposeLoader {
     private Loaded prepare(ComposeDocument document, Path directory, Variables variables) {
         var tree =
                 new LongSyntax(directory, variables, values)
-                        .project((Mapping) variables.interpolate(document.tree()));
+                        .expandProject((Mapping) variables.interpolate(document.tree()));
         return new Loaded(document, tree, directory, variables);
     }
 
-    private Mapping extended(Loaded file, Entry service, int depth) {
+    private Mapping resolveExtends(Loaded file, Entry service, int depth) {
         var own = values.mapping(service.value());
         var reference = Trees.find(own, "extends");
         var rest = own.with("extends", null);
@@ -136,7 +138,9 @@ final class ComposeLoader {
             return rest;
         }
         var path = List.of(SERVICES, service.name());
-        var inherited = file.document.reset(extended(source.get(), base.get(), depth + 1), path);
+        var inherited =
+                file.document.applyResets(
+                        resolveExtends(source.get(), base.get(), depth + 1), path);
         return ComposeMerge.merge(inherited, rest, path);
     }
 
@@ -161,7 +165,7 @@ final class ComposeLoader {
                 .toList();
     }
 
-    private Mapping include(Mapping tree, Yaml include, Path directory, Variables outer) {
+    private Mapping resolveInclude(Mapping tree, Yaml include, Path directory, Variables outer) {
         var place = include.place();
         var files =
                 paths(
@@ -173,8 +177,10 @@ final class ComposeLoader {
             problems.add(place, "an include needs a path");
             return tree;
         }
-        if (files.stream().anyMatch(it -> including.contains(it.toAbsolutePath().normalize()))
-                || including.size() > MAX_DEPTH) {
+        if (files.stream()
+                        .anyMatch(
+                                it -> includesInProgress.contains(it.toAbsolutePath().normalize()))
+                || includesInProgress.size() > MAX_DEPTH) {
             problems.add(place, files.getFirst() + " includes itself");
             return tree;
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class ComposeMerge {
 
     /// The paths in a service whose values are always replaced; `*` is any key.
-    private static final Set<List<String>> REPLACED =
+    private static final Set<List<String>> REPLACED_PATHS =
             Set.of(
                     List.of("command"),
                     List.of("entrypoint"),
@@ -39,13 +39,13 @@ final class ComposeMerge {
                             old.map(it ->
                                             new Entry(
                                                     it.key(),
-                                                    value(it.value(), entry.value(), below)))
+                                                    mergeValue(it.value(), entry.value(), below)))
                                     .orElse(entry));
         }
         return merged;
     }
 
-    private static Yaml value(Yaml earlier, Yaml later, List<String> path) {
+    private static Yaml mergeValue(Yaml earlier, Yaml later, List<String> path) {
         if (earlier instanceof Mapping first && later instanceof Mapping second) {
             return merge(first, second, path);
         }
@@ -59,7 +59,7 @@ final class ComposeMerge {
     private static boolean isReplaced(List<String> path) {
         return path.size() > 2
                 && path.getFirst().equals("services")
-                && (REPLACED.contains(path.subList(2, path.size()))
-                        || path.size() == 4 && REPLACED.contains(List.of(path.get(2), "*")));
+                && (REPLACED_PATHS.contains(path.subList(2, path.size()))
+                        || path.size() == 4 && REPLACED_PATHS.contains(List.of(path.get(2), "*")));
     }
 }

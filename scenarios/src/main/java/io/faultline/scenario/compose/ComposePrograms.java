@@ -37,7 +37,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
 
     /// Returns the scenario with the programs, or empty if the Compose project has errors. A
     /// scenario without `compose` is unchanged.
-    public Optional<Mapping> fill(Mapping scenario) {
+    public Optional<Mapping> expandCompose(Mapping scenario) {
         var given = Trees.find(scenario, KEY);
         if (given.isEmpty()) {
             return Optional.of(scenario);
@@ -73,7 +73,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
             return Optional.empty();
         }
         var named = files(given);
-        var folder = inputs.beside(named.place());
+        var folder = inputs.baseDirectory(named.place());
         if (folder.isEmpty()) {
             problems.add(named.place(), "compose needs a scenario that is read from a file");
             return Optional.empty();
@@ -119,7 +119,8 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
                         .map(it ->
                                 new Entry(
                                         Trees.text(it.service().place(), it.name()),
-                                        it.settings(build(project, it.service(), given), all)));
+                                        it.settings(
+                                                buildCommand(project, it.service(), given), all)));
         return new Mapping(
                 written.place(), Stream.concat(entries, others.entries().stream()).toList());
     }
@@ -146,7 +147,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
         for (var entry : others.entries()) {
             if (owners.containsKey(entry.name())
                     || entry.value() instanceof Mapping program
-                            && ProgramTree.lacksCode(program)
+                            && ProgramTree.isOverrideOnly(program)
                             && others.get("classPath").isEmpty()) {
                 inputs.problems()
                         .add(
@@ -163,7 +164,8 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
     }
 
     /// The command that builds a service's image. Another service may be the one that builds it.
-    private Optional<String> build(ComposeProject project, ComposeService service, Yaml given) {
+    private Optional<String> buildCommand(
+            ComposeProject project, ComposeService service, Yaml given) {
         var named = files(given);
         var first = Path.of(((Scalar) Trees.items(named).getFirst()).text());
         var directory = ComposeLoader.directoryOf(first).normalize().toString();
@@ -177,7 +179,7 @@ public record ComposePrograms(DataFiles inputs, Map<String, String> environment)
                                 .collect(Collectors.joining());
         return (service.build().isPresent()
                         ? Optional.of(service.name())
-                        : Optional.ofNullable(project.builders().get(service.image())))
+                        : Optional.ofNullable(project.builderByImage().get(service.image())))
                 .map(it -> "docker compose%s build %s".formatted(options, it));
     }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param directory the absolute base of the relative paths in its files
 /// @param files the Compose files in the order of merging, with an override file that was found
 /// @param services those of the active profiles, in the order of the files
-/// @param builders the service that builds an image, by the name of the image; it need not run
+/// @param builderByImage the service that builds an image, by the name of the image; it need not
+///   run
 /// @param processVariables the variables whose values came from the process's environment
 /// @param unsetVariables the variables that the services use without a value; they read as empty
 public record ComposeProject(
@@ -21,7 +22,7 @@ public record ComposeProject(
         Path directory,
         List<Path> files,
         List<ComposeService> services,
-        Map<String, String> builders,
+        Map<String, String> builderByImage,
         List<String> processVariables,
         List<UnsetVariable> unsetVariables) {
 

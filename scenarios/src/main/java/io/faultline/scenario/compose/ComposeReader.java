@@ -66,7 +66,7 @@ public final class ComposeReader {
 
     /// Reads the services of all profiles in one file, and ignores errors. No value comes from the
     /// process, `.env` or an `env_file`, so the result has none of the passwords kept there.
-    public static ComposeProject readAlone(Path file) {
+    public static ComposeProject readInIsolation(Path file) {
         var problems = new Problems();
         var selection =
                 new ComposeSelection(
@@ -92,27 +92,29 @@ public final class ComposeReader {
         var tree = loader.load(files, selection.directory(), variables, place);
         ServiceKeys.checkKnown(tree.entries(), KEYS, problems);
         var all = values.mapping(tree.get(SERVICES).orElse(Trees.empty(place)));
-        var selected = active(withoutExcluded(all), variables);
+        var selected = activeServices(withoutExcluded(all), variables);
         var running =
                 (Mapping)
-                        Trees.changeAll(
+                        Trees.mapValues(
                                 selected,
                                 it -> withEnvironment(values.mapping(it.value()), variables));
         var excluded = selection.exclude().stream().map(Scalar::text).collect(Collectors.toSet());
         var reader = new ServiceReader(name, directory, tree, running, excluded, values);
         var services = running.entries().stream().map(reader::read).toList();
-        var used = Trees.places(running).collect(Collectors.toSet());
+        var used = Trees.sourcePositions(running).collect(Collectors.toSet());
         return new ComposeProject(
                 name,
                 directory,
                 files,
                 services,
-                builders(all, name),
+                builderByImage(all, name),
                 variables.usedFromProcess(),
-                variables.unset().stream().filter(it -> used.contains(it.place())).toList());
+                variables.unsetVariables().stream()
+                        .filter(it -> used.contains(it.place()))
+                        .toList());
     }
 
-    private Map<String, String> builders(Mapping services, String project) {
+    private Map<String, String> builderByImage(Mapping services, String project) {
         var builders = new TreeMap<String, String>();
         for (var service : services.entries()) {
             if (Trees.find(service.value(), "build").isPresent()) {
@@ -141,7 +143,7 @@ public final class ComposeReader {
     private Mapping withoutExcluded(Mapping services) {
         var rest = services;
         for (var exclusion : selection.exclude()) {
-            var path = path(services, exclusion.text());
+            var path = splitDottedPath(services, exclusion.text());
             if (path.isPresent()) {
                 rest = Trees.remove(rest, path.get());
             } else {
@@ -156,21 +158,22 @@ public final class ComposeReader {
     }
 
     /// Splits a dotted path into the keys of a tree, which may contain dots themselves.
-    private static Optional<List<String>> path(Yaml node, String dotted) {
+    private static Optional<List<String>> splitDottedPath(Yaml node, String dotted) {
         if (node instanceof Mapping mapping && mapping.get(dotted).isPresent()) {
             return Optional.of(List.of(dotted));
         }
         return Trees.entries(node).stream()
                 .filter(it -> dotted.startsWith(it.name() + "."))
                 .flatMap(entry ->
-                        path(entry.value(), dotted.substring(entry.name().length() + 1)).stream()
+                        splitDottedPath(entry.value(), dotted.substring(entry.name().length() + 1))
+                                .stream()
                                 .map(it ->
                                         Stream.concat(Stream.of(entry.name()), it.stream())
                                                 .toList()))
                 .findFirst();
     }
 
-    private Mapping active(Mapping services, Variables variables) {
+    private Mapping activeServices(Mapping services, Variables variables) {
         var profiles =
                 selection.profiles().isEmpty()
                         ? List.of(

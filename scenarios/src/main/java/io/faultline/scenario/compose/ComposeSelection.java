@@ -45,10 +45,10 @@ public record ComposeSelection(
 
     /// The file that `docker compose` reads in a directory.
     public static Optional<Path> defaultFile(Path directory) {
-        return first(directory, DEFAULT_NAMES);
+        return firstExistingFile(directory, DEFAULT_NAMES);
     }
 
-    private static Optional<Path> first(Path directory, List<String> names) {
+    private static Optional<Path> firstExistingFile(Path directory, List<String> names) {
         return names.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
     }
 
@@ -75,7 +75,9 @@ public record ComposeSelection(
                         .toList();
         return listed.contains(file.normalize())
                 ? listed
-                : Stream.concat(Stream.of(file), first(directory(), OVERRIDE_NAMES).stream())
+                : Stream.concat(
+                                Stream.of(file),
+                                firstExistingFile(directory(), OVERRIDE_NAMES).stream())
                         .toList();
     }
 }

@@ -16,8 +16,8 @@ import java.util.Optional;
 /// variables.
 public final class EnvFile {
 
-    private static final String ESCAPES = "abfnrtv\\";
-    private static final String ESCAPED = "\007\b\f\n\r\t\013\\";
+    private static final String ESCAPE_LETTERS = "abfnrtv\\";
+    private static final String ESCAPE_VALUES = "\007\b\f\n\r\t\013\\";
 
     private final String file;
     private final List<String> lines;
@@ -78,16 +78,16 @@ public final class EnvFile {
     private String value(Place place, String written, Map<String, String> known) {
         var text = written.stripLeading();
         if (text.startsWith("'")) {
-            return quoted(place, text);
+            return readQuoted(place, text);
         }
         return variables.interpolate(
                 place,
-                text.startsWith("\"") ? quoted(place, text) : text.split(" #", 2)[0].strip(),
+                text.startsWith("\"") ? readQuoted(place, text) : text.split(" #", 2)[0].strip(),
                 known);
     }
 
     /// Reads up to the closing quote, which may be on a later line.
-    private String quoted(Place place, String first) {
+    private String readQuoted(Place place, String first) {
         char quote = first.charAt(0);
         var value = new StringBuilder();
         var text = first.substring(1);
@@ -104,7 +104,7 @@ public final class EnvFile {
                     return value.toString();
                 }
                 value.append(
-                        c == '\\' && at < text.length() ? escaped(text.charAt(at++), quote) : c);
+                        c == '\\' && at < text.length() ? unescape(text.charAt(at++), quote) : c);
             }
             if (line == lines.size()) {
                 problems.add(place, "the quote %s of this value is not closed".formatted(quote));
@@ -115,14 +115,14 @@ public final class EnvFile {
         }
     }
 
-    private static String escaped(char c, char quote) {
+    private static String unescape(char c, char quote) {
         if (c == quote) {
             return String.valueOf(c);
         }
         if (quote == '"' && c == '$') {
             return "$$";
         }
-        int index = quote == '"' ? ESCAPES.indexOf(c) : -1;
-        return index < 0 ? "\\" + c : ESCAPED.substring(index, index + 1);
+        int index = quote == '"' ? ESCAPE_LETTERS.indexOf(c) : -1;
+        return index < 0 ? "\\" + c : ESCAPE_VALUES.substring(index, index + 1);
     }
 }

@@ -8,8 +8,9 @@ import java.util.function.Function;
 /// sign.
 ///
 /// @param variables the value of a variable, if it is set
-/// @param unset receives each variable that is used without a value or a default
-record Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
+/// @param onUnsetVariable receives each variable that is used without a value or a default
+record Interpolation(
+        Function<String, Optional<String>> variables, Consumer<String> onUnsetVariable) {
 
     private static final int MAX_NESTING = 100;
 
@@ -24,7 +25,7 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
                 result.append(value(text.substring(dollar + 1, at)));
             } else if (text.startsWith("{", at)) {
                 at = closingBrace(text, at) + 1;
-                result.append(braced(text.substring(dollar + 2, at - 1)));
+                result.append(expandBraced(text.substring(dollar + 2, at - 1)));
             } else {
                 result.append('$');
                 at += text.startsWith("$", at) ? 1 : 0;
@@ -36,12 +37,12 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
     private String value(String name) {
         var value = variables.apply(name);
         if (value.isEmpty()) {
-            unset.accept(name);
+            onUnsetVariable.accept(name);
         }
         return value.orElse("");
     }
 
-    private String braced(String expression) {
+    private String expandBraced(String expression) {
         int end = endOfName(expression, 0);
         if (end > 0 && end == expression.length()) {
             return value(expression);
@@ -51,7 +52,7 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
         if (end == 0
                 || operator == expression.length()
                 || "-+?".indexOf(expression.charAt(operator)) < 0) {
-            throw invalid("${" + expression + "}");
+            throw invalidReferenceError("${" + expression + "}");
         }
         var name = expression.substring(0, end);
         var value = variables.apply(name).filter(it -> !needsText || !it.isEmpty());
@@ -59,7 +60,7 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
         return switch (expression.charAt(operator)) {
             case '-' -> value.orElseGet(() -> apply(operand));
             case '+' -> value.map(_ -> apply(operand)).orElse("");
-            default -> value.orElseThrow(() -> required(name, apply(operand)));
+            default -> value.orElseThrow(() -> missingVariableError(name, apply(operand)));
         };
     }
 
@@ -84,16 +85,16 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
                 return at;
             }
         }
-        throw invalid(text.substring(opening - 1));
+        throw invalidReferenceError(text.substring(opening - 1));
     }
 
-    private static IllegalArgumentException invalid(String reference) {
+    private static IllegalArgumentException invalidReferenceError(String reference) {
         return new IllegalArgumentException(
                 "'%s' is not a valid variable; write ${NAME} or ${NAME:-DEFAULT}, or $$ for a dollar sign"
                         .formatted(reference));
     }
 
-    private static IllegalArgumentException required(String name, String reason) {
+    private static IllegalArgumentException missingVariableError(String name, String reason) {
         return new IllegalArgumentException(
                 "the required variable %s has no value%s; set it in .env"
                         .formatted(name, reason.isEmpty() ? "" : " (" + reason + ")"));

@@ -22,64 +22,74 @@ import java.util.function.UnaryOperator;
 /// @param directory the base of relative paths
 record LongSyntax(Path directory, Variables variables, Values values) {
 
-    Mapping project(Mapping file) {
-        var result = Trees.change(file, "services", all -> each(all, this::service));
+    Mapping expandProject(Mapping file) {
+        var result = Trees.updateValue(file, "services", all -> mapEach(all, this::expandService));
         for (var kind : List.of("secrets", "configs")) {
-            result = Trees.change(result, kind, all -> each(all, it -> withPath(it, "file")));
+            result =
+                    Trees.updateValue(
+                            result, kind, all -> mapEach(all, it -> withAbsolutePath(it, "file")));
         }
         return result;
     }
 
-    private Yaml each(Yaml all, UnaryOperator<Mapping> change) {
-        return Trees.changeAll(values.mapping(all), it -> change.apply(values.mapping(it.value())));
+    private Yaml mapEach(Yaml all, UnaryOperator<Mapping> change) {
+        return Trees.mapValues(values.mapping(all), it -> change.apply(values.mapping(it.value())));
     }
 
-    private Mapping service(Mapping service) {
+    private Mapping expandService(Mapping service) {
         return (Mapping)
-                Trees.changeAll(
+                Trees.mapValues(
                         service,
                         it ->
                                 Trees.isNull(it.value())
                                         ? it.value()
-                                        : setting(it.name(), it.value()));
+                                        : expandSetting(it.name(), it.value()));
     }
 
-    private Yaml setting(String key, Yaml value) {
+    private Yaml expandSetting(String key, Yaml value) {
         return switch (key) {
-            case "build" -> build(expanded(value, "context"));
-            case "extends" -> expanded(value, "service");
-            case "environment", "labels", "annotations", "sysctls", "extra_hosts" -> pairs(value);
+            case "build" -> expandBuild(expandScalar(value, "context"));
+            case "extends" -> expandScalar(value, "service");
+            case "environment", "labels", "annotations", "sysctls", "extra_hosts" ->
+                    expandKeyValueList(value);
             case "depends_on" ->
-                    named(value, it -> single("condition", Trees.text(it, "service_started")));
-            case "networks", "models" -> named(value, Trees::empty);
-            case "env_file" -> indexed(value, "path", this::envFile);
-            case "volumes" -> indexed(value, "target", this::volume);
-            case "secrets" -> indexed(value, "target", it -> grant(it, "/run/secrets/"));
-            case "configs" -> indexed(value, "target", it -> grant(it, "/"));
+                    expandNameList(
+                            value,
+                            it -> singletonMapping("condition", Trees.text(it, "service_started")));
+            case "networks", "models" -> expandNameList(value, Trees::empty);
+            case "env_file" -> indexByIdentity(value, "path", this::expandEnvFile);
+            case "volumes" -> indexByIdentity(value, "target", this::expandVolume);
+            case "secrets" ->
+                    indexByIdentity(
+                            value, "target", it -> expandSecretOrConfig(it, "/run/secrets/"));
+            case "configs" -> indexByIdentity(value, "target", it -> expandSecretOrConfig(it, "/"));
             case "tmpfs", "dns", "dns_search", "label_file" ->
                     new Sequence(value.place(), Trees.items(value));
             default -> value;
         };
     }
 
-    private static Mapping single(String key, Yaml value) {
+    private static Mapping singletonMapping(String key, Yaml value) {
         return Trees.empty(value.place()).completed(key, value);
     }
 
-    private Mapping expanded(Yaml value, String key) {
-        return value instanceof Scalar ? single(key, value) : values.mapping(value);
+    private Mapping expandScalar(Yaml value, String key) {
+        return value instanceof Scalar ? singletonMapping(key, value) : values.mapping(value);
     }
 
-    private Mapping build(Mapping build) {
+    private Mapping expandBuild(Mapping build) {
         boolean isRemote =
                 values.text(build, "context")
                         .filter(it -> it.contains("://") || it.startsWith("git@"))
                         .isPresent();
-        return Trees.change(isRemote ? build : withPath(build, "context"), "args", this::pairs);
+        return Trees.updateValue(
+                isRemote ? build : withAbsolutePath(build, "context"),
+                "args",
+                this::expandKeyValueList);
     }
 
     /// `[A=1, B]` becomes `{A: 1, B: null}`.
-    private Mapping pairs(Yaml value) {
+    private Mapping expandKeyValueList(Yaml value) {
         if (!(value instanceof Sequence(var place, var items))) {
             return values.mapping(value);
         }
@@ -95,13 +105,13 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         return pairs;
     }
 
-    private Yaml named(Yaml value, Function<Place, Yaml> settings) {
+    private Yaml expandNameList(Yaml value, Function<Place, Yaml> settings) {
         return value instanceof Sequence
-                ? Trees.changeAll(pairs(value), it -> settings.apply(it.key().place()))
+                ? Trees.mapValues(expandKeyValueList(value), it -> settings.apply(it.key().place()))
                 : values.mapping(value);
     }
 
-    private Mapping indexed(Yaml value, String identity, Function<Yaml, Mapping> expand) {
+    private Mapping indexByIdentity(Yaml value, String identity, Function<Yaml, Mapping> expand) {
         var all = Trees.empty(value.place());
         for (var item : Trees.items(value)) {
             var settings = expand.apply(item);
@@ -115,41 +125,41 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         return all;
     }
 
-    private Mapping envFile(Yaml item) {
-        return withPath(expanded(item, "path"), "path");
+    private Mapping expandEnvFile(Yaml item) {
+        return withAbsolutePath(expandScalar(item, "path"), "path");
     }
 
-    private Mapping grant(Yaml item, String targetDirectory) {
-        var grant = expanded(item, "source");
+    private Mapping expandSecretOrConfig(Yaml item, String targetDirectory) {
+        var grant = expandScalar(item, "source");
         var target = values.text(grant, "target").or(() -> values.text(grant, "source")).orElse("");
         var absolute = target.startsWith("/") ? target : targetDirectory + target;
         return grant.with("target", null).completed("target", Trees.text(item.place(), absolute));
     }
 
-    private Mapping volume(Yaml item) {
+    private Mapping expandVolume(Yaml item) {
         var volume =
                 item instanceof Scalar
-                        ? values.parsed(item, it -> shortVolume(item.place(), it))
-                                .orElse(single("target", item))
+                        ? values.parsed(item, it -> parseShortVolume(item.place(), it))
+                                .orElse(singletonMapping("target", item))
                         : values.mapping(item);
         var cleaned =
-                Trees.change(
+                Trees.updateValue(
                         volume,
                         "target",
                         it ->
                                 Trees.text(
                                         it.place(),
-                                        values.parsed(it, LongSyntax::clean).orElse("")));
+                                        values.parsed(it, LongSyntax::normaliseTarget).orElse("")));
         return values.text(volume, "type").equals(Optional.of("bind"))
-                ? withPath(cleaned, "source")
+                ? withAbsolutePath(cleaned, "source")
                 : cleaned;
     }
 
-    private static String clean(String target) {
+    private static String normaliseTarget(String target) {
         return Path.of(target).normalize().toString().replace(File.separatorChar, '/');
     }
 
-    private static Mapping shortVolume(Place place, String text) {
+    private static Mapping parseShortVolume(Place place, String text) {
         var parts = new ArrayList<>(List.of(text.split(":", -1)));
         boolean hasDrive = text.matches("[A-Za-z]:[\\\\/].*:.*");
         if (hasDrive) {
@@ -163,7 +173,7 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         }
         boolean isBind = parts.size() > 1 && (hasDrive || "./~".indexOf(text.charAt(0)) >= 0);
         var volume =
-                single("type", Trees.text(place, isBind ? "bind" : "volume"))
+                singletonMapping("type", Trees.text(place, isBind ? "bind" : "volume"))
                         .completed(
                                 "target", Trees.text(place, parts.get(parts.size() > 1 ? 1 : 0)));
         if (parts.size() > 1) {
@@ -171,20 +181,22 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         }
         var options = parts.size() > 2 ? List.of(parts.get(2).split(",")) : List.<String>of();
         if (options.contains("nocopy")) {
-            volume = volume.completed("volume", single("nocopy", Trees.text(place, "true")));
+            volume =
+                    volume.completed(
+                            "volume", singletonMapping("nocopy", Trees.text(place, "true")));
         }
         return volume.completed(
                 "read_only", Trees.text(place, String.valueOf(options.contains("ro"))));
     }
 
-    private Mapping withPath(Mapping settings, String key) {
-        return Trees.change(
+    private Mapping withAbsolutePath(Mapping settings, String key) {
+        return Trees.updateValue(
                 settings,
                 key,
-                it -> Trees.text(it.place(), values.parsed(it, this::absolute).orElse("")));
+                it -> Trees.text(it.place(), values.parsed(it, this::absolutePath).orElse("")));
     }
 
-    private String absolute(String path) {
+    private String absolutePath(String path) {
         var expanded =
                 path.equals("~") || path.startsWith("~/")
                         ? variables.get("HOME").orElseGet(() -> System.getProperty("user.home"))

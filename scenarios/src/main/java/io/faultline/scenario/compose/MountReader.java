@@ -14,15 +14,15 @@ import java.util.function.Consumer;
 /// Reads the `volumes`, `tmpfs`, `secrets` and `configs` of one service.
 ///
 /// @param project the tree that declares the named volumes, secrets and configs
-/// @param unsupported receives what Faultline cannot mount as Compose does
-record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsupported) {
+/// @param onUnsupportedKey receives what Faultline cannot mount as Compose does
+record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> onUnsupportedKey) {
 
     private static final String VOLUMES = "volumes";
     private static final String SOURCE = "source";
 
     List<Mount> read(Mapping service) {
         var mounts = new ArrayList<Mount>();
-        Trees.entries(service, VOLUMES).forEach(it -> volume(it).ifPresent(mounts::add));
+        Trees.entries(service, VOLUMES).forEach(it -> readVolume(it).ifPresent(mounts::add));
         for (var item : Trees.find(service, "tmpfs").map(Trees::items).orElse(List.of())) {
             values.text(item)
                     .map(it -> it.split(":", 2)[0])
@@ -31,12 +31,13 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
                     .ifPresent(mounts::add);
         }
         for (var kind : List.of("secrets", "configs")) {
-            Trees.entries(service, kind).forEach(it -> file(kind, it).ifPresent(mounts::add));
+            Trees.entries(service, kind)
+                    .forEach(it -> readFileMount(kind, it).ifPresent(mounts::add));
         }
         return List.copyOf(mounts);
     }
 
-    private Optional<Mount> volume(Entry entry) {
+    private Optional<Mount> readVolume(Entry entry) {
         var settings = entry.value();
         var source = values.text(settings, SOURCE).filter(it -> !it.isEmpty());
         var type = values.text(settings, "type").orElse("");
@@ -49,7 +50,8 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
                     return Optional.empty();
                 }
                 if (source.get().endsWith(".sock")) {
-                    report(VOLUMES, entry, "a host cannot reach a socket of your machine", true);
+                    reportUnsupported(
+                            VOLUMES, entry, "a host cannot reach a socket of your machine", true);
                 }
             }
             case "volume" -> {
@@ -57,10 +59,10 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
                 source.flatMap(it -> declaration(VOLUMES, it, settings.place()))
                         .ifPresent(it -> checkVolume(entry, it));
                 if (Trees.find(settings, "volume", "subpath").isPresent()) {
-                    report(VOLUMES, entry, "a volume has no subpath", true);
+                    reportUnsupported(VOLUMES, entry, "a volume has no subpath", true);
                 }
                 if (values.flag(settings, "volume", "nocopy").orElse(false)) {
-                    report(
+                    reportUnsupported(
                             VOLUMES,
                             entry,
                             "despite nocopy, it starts with the image's files",
@@ -69,10 +71,10 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
             }
             case "tmpfs" -> {
                 kind = Mount.Kind.TMPFS;
-                report(VOLUMES, entry, "the files of a tmpfs survive a restart", false);
+                reportUnsupported(VOLUMES, entry, "the files of a tmpfs survive a restart", false);
             }
             default -> {
-                report(VOLUMES, entry, "its type must be bind, volume or tmpfs", true);
+                reportUnsupported(VOLUMES, entry, "its type must be bind, volume or tmpfs", true);
                 return Optional.empty();
             }
         }
@@ -86,7 +88,7 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
                         .filter(it -> it instanceof Mapping || values.flag(it).orElse(false))
                         .isPresent();
         if (isExternal || Trees.find(declaration, "driver_opts").isPresent()) {
-            report(
+            reportUnsupported(
                     VOLUMES,
                     mount,
                     "a volume with 'external' or 'driver_opts' starts as a new volume",
@@ -94,12 +96,13 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
         }
     }
 
-    private Optional<Mount> file(String kind, Entry entry) {
+    private Optional<Mount> readFileMount(String kind, Entry entry) {
         var place = entry.key().place();
         var declaration = declaration(kind, values.text(entry.value(), SOURCE).orElse(""), place);
         var file = declaration.flatMap(it -> values.text(it, "file"));
         if (declaration.isPresent() && file.isEmpty()) {
-            report(kind, entry, "only %s that have a 'file' are mounted".formatted(kind), true);
+            reportUnsupported(
+                    kind, entry, "only %s that have a 'file' are mounted".formatted(kind), true);
         }
         return file.map(_ -> new Mount(Mount.Kind.BIND, file, entry.name(), true, place));
     }
@@ -120,8 +123,8 @@ record MountReader(Mapping project, Values values, Consumer<UnsupportedKey> unsu
         return declaration;
     }
 
-    private void report(String kind, Entry mount, String reason, boolean isRefused) {
-        unsupported.accept(
+    private void reportUnsupported(String kind, Entry mount, String reason, boolean isRefused) {
+        onUnsupportedKey.accept(
                 new UnsupportedKey(
                         kind + "." + mount.name(), mount.key().place(), reason, isRefused));
     }

@@ -30,12 +30,12 @@ import java.util.stream.Stream;
 record ProgramTree(ComposeService service, Mapping override) {
 
     private static final String RESTART_DELAY = "1s";
-    private static final int LONGEST_NAME = 60;
+    private static final int MAX_NAME_LENGTH = 60;
     private static final String HEALTHCHECK = "healthcheck";
     private static final String ALIASES = "aliases";
 
     /// The settings with which a program runs something else than an image.
-    private static final List<String> REPLACEMENTS =
+    private static final List<String> IMAGE_REPLACING_KEYS =
             List.of("service", "main", "project", "classPath", "directory", "like");
 
     /// The name of a service's program, which must be a hostname.
@@ -45,7 +45,7 @@ record ProgramTree(ComposeService service, Mapping override) {
         // 'libraries' is a setting of the programs section.
         var name =
                 plain.matches("[a-z].*") && !plain.equals("libraries") ? plain : "service-" + plain;
-        return name.substring(0, Math.min(name.length(), LONGEST_NAME)).replaceAll("-+$", "");
+        return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)).replaceAll("-+$", "");
     }
 
     String name() {
@@ -53,12 +53,12 @@ record ProgramTree(ComposeService service, Mapping override) {
     }
 
     boolean runsImage() {
-        return REPLACEMENTS.stream().allMatch(it -> override.get(it).isEmpty());
+        return IMAGE_REPLACING_KEYS.stream().allMatch(it -> override.get(it).isEmpty());
     }
 
     /// Whether an entry under `programs` could only be meant to override a service.
-    static boolean lacksCode(Mapping program) {
-        return Stream.concat(REPLACEMENTS.stream(), Stream.of("image", "command"))
+    static boolean isOverrideOnly(Mapping program) {
+        return Stream.concat(IMAGE_REPLACING_KEYS.stream(), Stream.of("image", "command"))
                 .allMatch(it -> program.get(it).isEmpty());
     }
 
@@ -106,7 +106,7 @@ record ProgramTree(ComposeService service, Mapping override) {
                 "depends_on",
                 service.dependsOn().stream()
                         .filter(it -> all.containsKey(it.service()))
-                        .<Yaml>map(it -> all.get(it.service()).awaited(it))
+                        .<Yaml>map(it -> all.get(it.service()).dependsOnEntry(it))
                         .toList());
         var merged = mapping(service.place(), settings);
         for (var entry : override.entries()) {
@@ -227,7 +227,7 @@ record ProgramTree(ComposeService service, Mapping override) {
 
     /// The entry of `depends_on` with which another program waits for this one. A program that
     /// replaces the image has a health check only if the scenario gives it one.
-    private Mapping awaited(Dependency dependency) {
+    private Mapping dependsOnEntry(Dependency dependency) {
         var place = dependency.place();
         var entry = Trees.empty(place).completed("program", Trees.text(place, name()));
         return runsImage() || dependency.condition() != Condition.SERVICE_HEALTHY

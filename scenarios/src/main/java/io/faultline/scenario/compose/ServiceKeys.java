@@ -18,27 +18,27 @@ import java.util.stream.Stream;
 /// unsupported.
 final class ServiceKeys {
 
-    private static final Architecture.Names MACHINE = Abi.ARCHITECTURE.names();
+    private static final Architecture.Names ARCHITECTURE_NAMES = Abi.ARCHITECTURE.names();
 
-    private static final List<String> APPLIED =
+    private static final List<String> APPLIED_KEYS =
             words(
                     "image build init command entrypoint environment env_file volumes secrets"
                         + " configs depends_on links healthcheck restart user working_dir"
                         + " stop_signal container_name hostname domainname scale deploy profiles"
                         + " extends");
 
-    static final List<String> WITHOUT_EFFECT =
+    static final List<String> IGNORED_KEYS =
             words(
                     "annotations attach cgroup_parent develop expose isolation label_file labels"
                             + " logging mem_reservation networks oom_score_adj ports"
                             + " pull_refresh_after");
 
-    private static final List<String> DEPLOY =
+    private static final List<String> DEPLOY_KEYS =
             words(
                     "replicas restart_policy resources mode endpoint_mode labels placement"
                             + " rollback_config update_config");
 
-    private static final List<String> HEALTHCHECK =
+    private static final List<String> HEALTHCHECK_KEYS =
             words("test interval timeout retries start_period start_interval disable");
 
     /// @param defaults the values with which the keys change nothing
@@ -46,13 +46,13 @@ final class ServiceKeys {
 
     static final List<Rule> RULES =
             List.of(
-                    noted(
+                    noteRule(
                             "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period"
                                 + " cpu_rt_runtime cpu_shares cpus cpuset deploy.resources.limits"
                                 + " mem_limit mem_swappiness memswap_limit oom_kill_disable"
                                 + " pids_limit shm_size storage_opt sysctls ulimits",
                             "a host has Faultline's default limits"),
-                    noted(
+                    noteRule(
                             "cap_add cap_drop cgroup privileged security_opt userns_mode",
                             "a host has the default privileges"),
                     new Rule(
@@ -60,21 +60,21 @@ final class ServiceKeys {
                             "an image that no service builds is pulled once if it is missing",
                             false,
                             List.of("missing", "if_not_present", "build")),
-                    noted("read_only", "the root file system is writable"),
-                    noted("tmpfs", "its files survive a restart"),
-                    noted("stdin_open tty", "a program has no terminal and no input"),
-                    noted("stop_grace_period", "each fault has its own grace period"),
-                    noted(
+                    noteRule("read_only", "the root file system is writable"),
+                    noteRule("tmpfs", "its files survive a restart"),
+                    noteRule("stdin_open tty", "a program has no terminal and no input"),
+                    noteRule("stop_grace_period", "each fault has its own grace period"),
+                    noteRule(
                             "dns dns_opt dns_search external_links extra_hosts",
                             "only the names of programs and their aliases resolve"),
-                    noted(
+                    noteRule(
                             "mac_address networks.*.ipv4_address networks.*.ipv6_address",
                             "Faultline assigns the addresses"),
-                    noted(
+                    noteRule(
                             "deploy.restart_policy.delay deploy.restart_policy.max_attempts"
                                     + " deploy.restart_policy.window",
                             "restarts follow restartAfter, and have no limit"),
-                    refused(
+                    refusalRule(
                             "network_mode",
                             "each host has its own network stack",
                             "bridge",
@@ -84,25 +84,28 @@ final class ServiceKeys {
                             "hosts share no namespaces",
                             false,
                             List.of("private", "shareable")),
-                    refused("volumes_from", "hosts share no files"),
-                    refused(
+                    refusalRule("volumes_from", "hosts share no files"),
+                    refusalRule(
                             "deploy.resources.reservations.devices device_cgroup_rules devices"
                                     + " gpus",
                             "a host has no devices"),
-                    refused("group_add", "a user has only the groups that the image gives it"),
-                    refused("post_start pre_start pre_stop", "hooks are not run"),
-                    refused(
+                    refusalRule("group_add", "a user has only the groups that the image gives it"),
+                    refusalRule("post_start pre_start pre_stop", "hooks are not run"),
+                    refusalRule(
                             "credential_spec models provider runtime use_api_socket",
                             "there is no container engine",
                             "runc"),
-                    refused(
+                    refusalRule(
                             "platform",
-                            "images run as linux/" + MACHINE.image(),
+                            "images run as linux/" + ARCHITECTURE_NAMES.ociArchitecture(),
                             "linux",
-                            "linux/" + MACHINE.image(),
-                            "linux/" + MACHINE.image() + "/" + MACHINE.variant(),
-                            "linux/" + MACHINE.machine(),
-                            MACHINE.image()));
+                            "linux/" + ARCHITECTURE_NAMES.ociArchitecture(),
+                            "linux/"
+                                    + ARCHITECTURE_NAMES.ociArchitecture()
+                                    + "/"
+                                    + ARCHITECTURE_NAMES.ociVariant(),
+                            "linux/" + ARCHITECTURE_NAMES.unameMachine(),
+                            ARCHITECTURE_NAMES.ociArchitecture()));
 
     private ServiceKeys() {}
 
@@ -110,11 +113,11 @@ final class ServiceKeys {
         return List.of(text.split(" "));
     }
 
-    private static Rule noted(String keys, String reason) {
+    private static Rule noteRule(String keys, String reason) {
         return new Rule(words(keys), reason, false, List.of());
     }
 
-    private static Rule refused(String keys, String reason, String... defaults) {
+    private static Rule refusalRule(String keys, String reason, String... defaults) {
         return new Rule(words(keys), reason, true, List.of(defaults));
     }
 
@@ -122,13 +125,13 @@ final class ServiceKeys {
     static void checkKnown(Mapping service, Problems problems) {
         var unsupported = RULES.stream().flatMap(it -> it.keys.stream());
         var known =
-                Stream.of(APPLIED.stream(), WITHOUT_EFFECT.stream(), unsupported)
+                Stream.of(APPLIED_KEYS.stream(), IGNORED_KEYS.stream(), unsupported)
                         .flatMap(it -> it)
                         .filter(it -> !it.contains("."))
                         .toList();
         checkKnown(service.entries(), known, problems);
-        checkKnown(Trees.entries(service, "deploy"), DEPLOY, problems);
-        checkKnown(Trees.entries(service, "healthcheck"), HEALTHCHECK, problems);
+        checkKnown(Trees.entries(service, "deploy"), DEPLOY_KEYS, problems);
+        checkKnown(Trees.entries(service, "healthcheck"), HEALTHCHECK_KEYS, problems);
     }
 
     static void checkKnown(List<Entry> entries, List<String> known, Problems problems) {

@@ -38,7 +38,7 @@ record ServiceReader(
         Set<String> excluded,
         Values values) {
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     ComposeService read(Entry entry) {
         var name = entry.name();
@@ -111,16 +111,16 @@ record ServiceReader(
                 .flatMap(it -> Trees.items(it).stream())
                 .flatMap(it ->
                         it instanceof Mapping full
-                                ? longPort(full).stream()
+                                ? parseLongSyntaxPort(full).stream()
                                 : values
-                                        .parsed(it, ServiceReader::shortPorts)
+                                        .parsed(it, ServiceReader::parseShortSyntaxPorts)
                                         .orElse(List.of())
                                         .stream())
                 .distinct()
                 .toList();
     }
 
-    private Optional<Port> longPort(Mapping port) {
+    private Optional<Port> parseLongSyntaxPort(Mapping port) {
         return values.count(port, "target")
                 .map(it ->
                         new Port(
@@ -128,13 +128,16 @@ record ServiceReader(
     }
 
     /// `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, where a port may be a range.
-    private static List<Port> shortPorts(String text) {
+    private static List<Port> parseShortSyntaxPorts(String text) {
         var halves = text.split("/", 2);
         var protocol = halves.length == 2 ? halves[1].toLowerCase(Locale.ROOT) : "tcp";
         var parts = List.of(halves[0].split(":", -1)).reversed();
-        var targets = range(parts.getFirst());
+        var targets = parsePortRange(parts.getFirst());
         var published = parts.stream().skip(1).findFirst().filter(it -> !it.isEmpty());
-        var paired = published.map(ServiceReader::range).filter(it -> it.size() == targets.size());
+        var paired =
+                published
+                        .map(ServiceReader::parsePortRange)
+                        .filter(it -> it.size() == targets.size());
         return IntStream.range(0, targets.size())
                 .mapToObj(i ->
                         new Port(
@@ -144,12 +147,12 @@ record ServiceReader(
                 .toList();
     }
 
-    private static List<Integer> range(String text) {
+    private static List<Integer> parsePortRange(String text) {
         var ends = text.split("-", 2);
         boolean isValid = Stream.of(ends).allMatch(it -> it.matches("[0-9]{1,5}"));
         int first = isValid ? Integer.parseInt(ends[0]) : 0;
         int last = isValid ? Integer.parseInt(ends[ends.length - 1]) : 0;
-        if (!isValid || first > last || last > HIGHEST_PORT) {
+        if (!isValid || first > last || last > MAX_PORT) {
             throw new IllegalArgumentException(
                     "'%s' is not a port or a range of ports".formatted(text));
         }
@@ -163,7 +166,8 @@ record ServiceReader(
                     Trees.find(entry.value(), "condition")
                             .flatMap(it -> values.parsed(it, ServiceReader::condition))
                             .orElse(Condition.SERVICE_STARTED);
-            if (values.flag(entry.value(), "required").orElse(true) || runs(entry.name())) {
+            if (values.flag(entry.value(), "required").orElse(true)
+                    || isActiveService(entry.name())) {
                 all.put(entry.name(), new Dependency(entry.name(), condition, entry.key().place()));
             }
         }
@@ -174,12 +178,12 @@ record ServiceReader(
                     it -> new Dependency(it, Condition.SERVICE_STARTED, place));
         }
         all.values().stream()
-                .filter(it -> !runs(it.service()) && !excluded.contains(it.service()))
+                .filter(it -> !isActiveService(it.service()) && !excluded.contains(it.service()))
                 .forEach(this::reportMissing);
-        return all.values().stream().filter(it -> runs(it.service())).toList();
+        return all.values().stream().filter(it -> isActiveService(it.service())).toList();
     }
 
-    private boolean runs(String name) {
+    private boolean isActiveService(String name) {
         return services.get(name).isPresent();
     }
 

@@ -62,12 +62,12 @@ final class Trees {
         return new Mapping(mapping.place(), List.copyOf(all));
     }
 
-    static Mapping change(Mapping mapping, String key, UnaryOperator<Yaml> change) {
+    static Mapping updateValue(Mapping mapping, String key, UnaryOperator<Yaml> change) {
         return find(mapping, key).map(it -> mapping.with(key, change.apply(it))).orElse(mapping);
     }
 
     /// Changes each value of a mapping; anything else stays as it is.
-    static Yaml changeAll(Yaml node, Function<Entry, Yaml> change) {
+    static Yaml mapValues(Yaml node, Function<Entry, Yaml> change) {
         return node instanceof Mapping(var place, var entries)
                 ? new Mapping(
                         place,
@@ -79,7 +79,7 @@ final class Trees {
         if (path.size() == 1) {
             return mapping.with(path.getFirst(), null);
         }
-        return change(
+        return updateValue(
                 mapping,
                 path.getFirst(),
                 it ->
@@ -89,11 +89,11 @@ final class Trees {
     }
 
     /// The positions of a value and of all its parts.
-    static Stream<Place> places(Yaml node) {
+    static Stream<Place> sourcePositions(Yaml node) {
         var parts =
                 node instanceof Sequence list
                         ? list.items().stream()
                         : entries(node).stream().map(Entry::value);
-        return Stream.concat(Stream.of(node.place()), parts.flatMap(Trees::places));
+        return Stream.concat(Stream.of(node.place()), parts.flatMap(Trees::sourcePositions));
     }
 }

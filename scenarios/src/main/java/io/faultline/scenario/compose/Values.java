@@ -22,7 +22,10 @@ record Values(Problems problems) {
 
     Optional<String> text(Yaml node, String... path) {
         return Trees.find(node, path)
-                .map(it -> it instanceof Scalar scalar ? printed(scalar) : wrong(it, "text"));
+                .map(it ->
+                        it instanceof Scalar scalar
+                                ? normalisedText(scalar)
+                                : wrongTypeMessage(it, "text"));
     }
 
     /// A list of texts, or a single text.
@@ -81,19 +84,19 @@ record Values(Problems problems) {
             return mapping;
         }
         if (!Trees.isNull(node)) {
-            wrong(node, "a mapping");
+            wrongTypeMessage(node, "a mapping");
         }
         return Trees.empty(node.place());
     }
 
-    private String wrong(Yaml node, String expected) {
+    private String wrongTypeMessage(Yaml node, String expected) {
         problems.add(node.place(), "expected %s; got %s".formatted(expected, node.noun()));
         return null;
     }
 
     /// Compose reads an unquoted number and prints it again, so `022` becomes `18` and `1.10`
     /// becomes `1.1`.
-    private static String printed(Scalar scalar) {
+    private static String normalisedText(Scalar scalar) {
         var text = scalar.text();
         try {
             return switch (scalar.type()) {

@@ -24,14 +24,14 @@ final class Variables {
     private final Map<String, String> process;
     private final Map<String, String> fromFiles;
     private final SortedSet<String> usedFromProcess;
-    private final Set<ComposeProject.UnsetVariable> unset;
+    private final Set<ComposeProject.UnsetVariable> unsetVariables;
     private final Problems problems;
 
     Variables(Map<String, String> process, Problems problems) {
         this.process = process;
         this.fromFiles = Map.of();
         this.usedFromProcess = new TreeSet<>();
-        this.unset = new LinkedHashSet<>();
+        this.unsetVariables = new LinkedHashSet<>();
         this.problems = problems;
     }
 
@@ -39,7 +39,7 @@ final class Variables {
         this.process = outer.process;
         this.fromFiles = fromFiles;
         this.usedFromProcess = outer.usedFromProcess;
-        this.unset = outer.unset;
+        this.unsetVariables = outer.unsetVariables;
         this.problems = outer.problems;
     }
 
@@ -71,13 +71,14 @@ final class Variables {
                             : node;
             case Sequence(var place, var items) ->
                     new Sequence(place, items.stream().map(this::interpolate).toList());
-            case Mapping _ -> Trees.changeAll(node, it -> interpolate(it.value()));
+            case Mapping _ -> Trees.mapValues(node, it -> interpolate(it.value()));
         };
     }
 
     /// @param fallback the values of variables that the project does not set
     String interpolate(Place place, String text, Map<String, String> fallback) {
-        Consumer<String> missing = name -> unset.add(new ComposeProject.UnsetVariable(name, place));
+        Consumer<String> missing =
+                name -> unsetVariables.add(new ComposeProject.UnsetVariable(name, place));
         try {
             return new Interpolation(
                             name -> get(name).or(() -> Optional.ofNullable(fallback.get(name))),
@@ -94,7 +95,7 @@ final class Variables {
         return List.copyOf(usedFromProcess);
     }
 
-    List<ComposeProject.UnsetVariable> unset() {
-        return List.copyOf(unset);
+    List<ComposeProject.UnsetVariable> unsetVariables() {
+        return List.copyOf(unsetVariables);
     }
 }

@@ -31,22 +31,22 @@ public record EstimatePage(
     ///
     /// @param howFar the progress text, if the estimate is still running
     public String html(Optional<String> howFar) {
-        return CampaignHtml.page("estimate: " + scenario, howFar, html -> fill(howFar, html));
+        return CampaignHtml.page("estimate: " + scenario, howFar, html -> writeBody(howFar, html));
     }
 
-    private void fill(Optional<String> howFar, Html html) {
-        howFar.map(words -> Banner.unfinished("estimate", scenario, words))
+    private void writeBody(Optional<String> howFar, Html html) {
+        howFar.map(words -> Banner.inProgress("estimate", scenario, words))
                 .orElseGet(this::banner)
                 .write(new LinkedHashMap<>(), html);
         found.ifPresentOrElse(
                 it -> {
-                    facts(it, html);
-                    steps(it, html);
+                    writeSummary(it, html);
+                    writeLevels(it, html);
                 },
                 () -> html.raw("<p class=\"note\">No repetition is complete yet.</p>\n"));
-        CampaignHtml.section("Reproduce the estimate", html);
+        CampaignHtml.writeSectionHeading("Reproduce the estimate", html);
         html.raw("<div class=\"card\">");
-        CampaignHtml.command("Estimate", command, html);
+        CampaignHtml.writeCommand("Estimate", command, html);
         html.raw("</div>\n");
     }
 
@@ -68,7 +68,7 @@ public record EstimatePage(
                 "estimate",
                 isSeen ? Quantity.share(estimate.probability()) : "Not seen",
                 (isSeen ? "of the runs of " + scenario + " reach " : scenario + ": ")
-                        + estimate.peril().name(),
+                        + estimate.event().name(),
                 estimate.interval()
                         .map(Confidence::percent)
                         .map(ends ->
@@ -77,41 +77,42 @@ public record EstimatePage(
                         .orElse("A confidence interval requires more than one repetition."));
     }
 
-    private void facts(RareEventEstimate estimate, Html html) {
+    private void writeSummary(RareEventEstimate estimate, Html html) {
         var facts = new LinkedHashMap<String, String>();
-        facts.put("Event", estimate.peril().name());
+        facts.put("Event", estimate.event().name());
         if (!isComplete) {
             facts.put("Probability", Quantity.share(estimate.probability()));
         }
-        facts.put("Runs", Quantity.count(estimate.runs()) + worth(estimate));
+        facts.put("Runs", Quantity.count(estimate.runs()) + describeEquivalentRuns(estimate));
         facts.put("Version", version);
-        CampaignHtml.facts(facts, html);
+        CampaignHtml.writeFacts(facts, html);
     }
 
-    private static String worth(RareEventEstimate estimate) {
-        return estimate.worth()
-                .filter(_ -> !estimate.isPlain())
+    private static String describeEquivalentRuns(RareEventEstimate estimate) {
+        return estimate.equivalentRuns()
+                .filter(_ -> !estimate.isPlainMonteCarlo())
                 .map(worth -> ", equivalent to " + Quantity.count(worth) + " independent runs")
                 .orElse("");
     }
 
-    private static void steps(RareEventEstimate estimate, Html html) {
-        CampaignHtml.section("Steps towards the event", html);
+    private static void writeLevels(RareEventEstimate estimate, Html html) {
+        CampaignHtml.writeSectionHeading("Steps towards the event", html);
         html.raw("<div class=\"card\">");
-        var indices = IntStream.range(0, estimate.steps().size()).boxed().toList();
-        var table = html.table("numbers steps", indices).text("Step");
-        table.numbers("Runs", "Reached").text("Fraction");
-        table.rows(i -> {
-            var step = estimate.steps().get(i);
-            var event = estimate.peril();
-            html.element("td", estimate.isPlain() ? event.name() : event.step(i + 1));
-            html.number("Runs", Quantity.count(step.runs()));
-            html.number("Reached", Quantity.count(step.reached()));
-            html.cell(() -> CampaignHtml.bar(step.share(), html));
+        var indices = IntStream.range(0, estimate.levels().size()).boxed().toList();
+        var table = html.table("numbers steps", indices).textColumns("Step");
+        table.numberColumns("Runs", "Reached").textColumns("Fraction");
+        table.writeRows(i -> {
+            var step = estimate.levels().get(i);
+            var event = estimate.event();
+            html.element(
+                    "td", estimate.isPlainMonteCarlo() ? event.name() : event.levelLabel(i + 1));
+            html.numberCell("Runs", Quantity.count(step.runs()));
+            html.numberCell("Reached", Quantity.count(step.reached()));
+            html.cell(() -> CampaignHtml.writeBar(step.fractionReached(), html));
         });
         html.raw("\n<p class=\"note\">");
         html.text(
-                estimate.isPlain()
+                estimate.isPlainMonteCarlo()
                         ? "All runs are independent."
                         : "Runs that reach a step are continued with different random numbers. The"
                                 + " probability is the product of the fractions.");

@@ -13,43 +13,43 @@ import java.util.Optional;
 /// level is the number of shards that are down at once, which this listener counts from the trace.
 final class LevelWatcher {
 
-    private final RareEvent peril;
-    private final int step;
-    private int down;
-    private Optional<SimTime> reached = Optional.empty();
+    private final RareEvent event;
+    private final int targetLevel;
+    private int shardsDown;
+    private Optional<SimTime> reachedAt = Optional.empty();
 
-    LevelWatcher(RareEvent peril, int step) {
-        this.peril = peril;
-        this.step = step;
+    LevelWatcher(RareEvent event, int targetLevel) {
+        this.event = event;
+        this.targetLevel = targetLevel;
     }
 
-    void see(Trace.Entry entry) {
+    void onEntry(Trace.Entry entry) {
         switch (entry.what()) {
             case PartitionDown _ -> {
-                down++;
-                if (step < peril.steps() || !peril.isQuorumLoss()) {
-                    reach(down, entry.time());
+                shardsDown++;
+                if (targetLevel < event.levels() || !event.isQuorumLoss()) {
+                    onLevelReached(shardsDown, entry.time());
                 }
             }
-            case PartitionUp _ -> down--;
+            case PartitionUp _ -> shardsDown--;
             case QuorumGone _ -> {
-                if (peril.isQuorumLoss()) {
-                    reach(peril.steps(), entry.time());
+                if (event.isQuorumLoss()) {
+                    onLevelReached(event.levels(), entry.time());
                 }
             }
             default -> {}
         }
     }
 
-    private void reach(int height, SimTime time) {
-        if (reached.isEmpty() && height >= step) {
-            reached = Optional.of(time);
+    private void onLevelReached(int height, SimTime time) {
+        if (reachedAt.isEmpty() && height >= targetLevel) {
+            reachedAt = Optional.of(time);
             Kronos.stop();
         }
     }
 
     /// When the step was reached, if it was.
-    Optional<SimTime> reached() {
-        return reached;
+    Optional<SimTime> reachedAt() {
+        return reachedAt;
     }
 }

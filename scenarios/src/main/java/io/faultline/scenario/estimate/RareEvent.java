@@ -8,17 +8,17 @@ import java.util.regex.Pattern;
 /// multilevel splitting, each additional shard that is actually unavailable is one step (level).
 ///
 /// @param name the name on the command line
-/// @param steps the number of steps, the last of which is the event itself
+/// @param levels the number of steps, the last of which is the event itself
 /// @param isQuorumLoss whether the last step requires that no majority can exchange messages,
 ///   instead of a number of unavailable shards
-public record RareEvent(String name, int steps, boolean isQuorumLoss) {
+public record RareEvent(String name, int levels, boolean isQuorumLoss) {
 
     private static final String QUORUM_LOSS = "quorum-loss";
-    private static final Pattern DOWN = Pattern.compile("([1-9][0-9]{0,6})-down");
+    private static final Pattern SHARDS_DOWN_PATTERN = Pattern.compile("([1-9][0-9]{0,6})-down");
 
     /// The label of a step, numbered from 1.
-    public String step(int step) {
-        return step == steps ? name : step + " down";
+    public String levelLabel(int step) {
+        return step == levels ? name : step + " down";
     }
 
     /// Reads the name of an event.
@@ -33,7 +33,7 @@ public record RareEvent(String name, int steps, boolean isQuorumLoss) {
         if (name.equals(QUORUM_LOSS)) {
             return new RareEvent(name, partitions - partitions / 2, true);
         }
-        var down = DOWN.matcher(name);
+        var down = SHARDS_DOWN_PATTERN.matcher(name);
         if (!down.matches()) {
             throw new IllegalArgumentException(
                     "unknown event '%s'; known: %s, and N-down such as 3-down"

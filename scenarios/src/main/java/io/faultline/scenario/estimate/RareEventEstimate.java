@@ -21,24 +21,24 @@ import java.util.stream.IntStream;
 /// the same number of runs at each level. The product of the fractions that reach the next level is
 /// an unbiased estimate. Independent repetitions, called ascents, give the confidence interval.
 ///
-/// @param peril the event
+/// @param event the event
 /// @param probability the estimated probability per run
 /// @param interval the 95% confidence interval; with splitting, empty if the event was not seen or
 ///   there was only one repetition
-/// @param worth the number of independent runs that would give the same standard error; empty if
-///   the event was not seen
-/// @param steps the counts of each level, summed over all repetitions
-/// @param isPlain whether plain Monte Carlo was used
+/// @param equivalentRuns the number of independent runs that would give the same standard error;
+///   empty if the event was not seen
+/// @param levels the counts of each level, summed over all repetitions
+/// @param isPlainMonteCarlo whether plain Monte Carlo was used
 public record RareEventEstimate(
-        RareEvent peril,
+        RareEvent event,
         double probability,
         Optional<Confidence> interval,
-        Optional<Long> worth,
-        List<Step> steps,
-        boolean isPlain) {
+        Optional<Long> equivalentRuns,
+        List<Step> levels,
+        boolean isPlainMonteCarlo) {
 
-    /// The number of seeds that [#isOneRun] tries.
-    public static final int FEW = 20;
+    /// The number of seeds that [#isSeedIndependent] tries.
+    public static final int RANDOMNESS_PROBE_SEEDS = 20;
 
     /// The counts of one splitting level.
     ///
@@ -51,7 +51,7 @@ public record RareEventEstimate(
         }
 
         /// The fraction that reached the level; 0 if there were no runs.
-        double share() {
+        double fractionReached() {
             return runs == 0 ? 0 : (double) reached / runs;
         }
     }
@@ -63,7 +63,7 @@ public record RareEventEstimate(
     ///
     /// @param earlier the log of finished runs, to which new runs are added
     /// @param made called after each run, from several threads
-    public static RareEventEstimate plain(
+    public static RareEventEstimate byMonteCarlo(
             Scenario scenario,
             RareEvent peril,
             int runs,
@@ -74,7 +74,7 @@ public record RareEventEstimate(
                         runs,
                         scenario.seed(),
                         seed ->
-                                recalled(
+                                recallOrRun(
                                         seed,
                                         earlier,
                                         made,
@@ -97,12 +97,12 @@ public record RareEventEstimate(
     /// The partial estimate from a log; empty if the log has no results.
     ///
     /// @param isPlain whether the log holds plain Monte Carlo runs
-    public static Optional<RareEventEstimate> soFar(
+    public static Optional<RareEventEstimate> partialEstimate(
             RareEvent peril, SplittingLog made, boolean isPlain) {
-        var all = made.all();
+        var all = made.allResults();
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(isPlain ? ofRuns(peril, all) : ofAscents(peril, all));
+                : Optional.of(isPlain ? ofRuns(peril, all) : ofRepetitions(peril, all));
     }
 
     /// Estimates by multilevel splitting.
@@ -111,7 +111,7 @@ public record RareEventEstimate(
     /// @param repetitions the number of independent repetitions
     /// @param earlier the log of finished repetitions, to which new ones are added
     /// @param made called after each run, from several threads
-    public static RareEventEstimate splitting(
+    public static RareEventEstimate bySplitting(
             Scenario scenario,
             RareEvent peril,
             int runs,
@@ -123,18 +123,18 @@ public record RareEventEstimate(
                         repetitions,
                         scenario.seed(),
                         seed ->
-                                recalled(
+                                recallOrRun(
                                         seed,
                                         earlier,
                                         made,
-                                        () -> ascent(scenario, peril, runs, seed, made)));
-        return ofAscents(peril, all);
+                                        () -> runRepetition(scenario, peril, runs, seed, made)));
+        return ofRepetitions(peril, all);
     }
 
-    private static RareEventEstimate ofAscents(RareEvent peril, List<List<Step>> all) {
-        var values = all.stream().mapToDouble(RareEventEstimate::product).toArray();
+    private static RareEventEstimate ofRepetitions(RareEvent peril, List<List<Step>> all) {
+        var values = all.stream().mapToDouble(RareEventEstimate::productOfFractions).toArray();
         var steps =
-                IntStream.range(0, peril.steps())
+                IntStream.range(0, peril.levels())
                         .mapToObj(i ->
                                 all.stream()
                                         .map(ascent -> ascent.get(i))
@@ -142,13 +142,13 @@ public record RareEventEstimate(
                         .toList();
         double mean = DoubleStream.of(values).average().orElseThrow();
         return new RareEventEstimate(
-                peril, mean, interval(values), worth(mean, values), steps, false);
+                peril, mean, interval(values), equivalentRuns(mean, values), steps, false);
     }
 
     /// Returns the logged result of an ascent, or else executes and logs it.
-    private static List<Step> recalled(
+    private static List<Step> recallOrRun(
             long seed, Optional<SplittingLog> earlier, Runnable made, Supplier<List<Step>> ascent) {
-        var known = earlier.flatMap(log -> log.of(seed));
+        var known = earlier.flatMap(log -> log.resultFor(seed));
         if (known.isPresent()) {
             known.get().forEach(step -> IntStream.range(0, step.runs()).forEach(_ -> made.run()));
             return known.get();
@@ -159,20 +159,20 @@ public record RareEventEstimate(
     }
 
     private static List<Step> run(Scenario scenario, RareEvent peril, long seed, Runnable made) {
-        var time = new SplitRun(seed, List.of()).climb(scenario, peril, peril.steps());
+        var time = new SplitRun(seed, List.of()).runUntilLevel(scenario, peril, peril.levels());
         made.run();
         return List.of(new Step(1, time.isPresent() ? 1 : 0));
     }
 
     /// Whether a few seeds all give the same fingerprint. If the scenario has no randomness, more
     /// runs add no information.
-    public static boolean isOneRun(Scenario scenario) {
+    public static boolean isSeedIndependent(Scenario scenario) {
         return Experiment.run(
-                                FEW,
+                                RANDOMNESS_PROBE_SEEDS,
                                 scenario.seed(),
                                 seed -> {
                                     var run =
-                                            InProcessRunner.ready(
+                                            InProcessRunner.prepareSimulation(
                                                     scenario.withSeed(seed), List.of());
                                     run.runUntil(scenario.phases().end());
                                     return run.fingerprint();
@@ -193,7 +193,7 @@ public record RareEventEstimate(
                 : Optional.of(new Confidence(Math.max(0, interval.low()), interval.high()));
     }
 
-    private static Optional<Long> worth(double mean, double[] values) {
+    private static Optional<Long> equivalentRuns(double mean, double[] values) {
         if (values.length < 2) {
             return Optional.empty();
         }
@@ -204,21 +204,21 @@ public record RareEventEstimate(
                 : Optional.empty();
     }
 
-    private static double product(List<Step> ascent) {
-        return ascent.stream().mapToDouble(Step::share).reduce(1, (a, b) -> a * b);
+    private static double productOfFractions(List<Step> ascent) {
+        return ascent.stream().mapToDouble(Step::fractionReached).reduce(1, (a, b) -> a * b);
     }
 
-    private static List<Step> ascent(
+    private static List<Step> runRepetition(
             Scenario scenario, RareEvent peril, int runs, long seed, Runnable made) {
         var chance = new SplittableRandom(seed);
         var steps = new ArrayList<Step>();
         var entrances = new ArrayList<Entrance>();
-        for (int step = 1; step <= peril.steps(); step++) {
+        for (int step = 1; step <= peril.levels(); step++) {
             var next = new ArrayList<Entrance>();
             int wanted = step > 1 && entrances.isEmpty() ? 0 : runs;
             for (int i = 0; i < wanted; i++) {
-                var branch = branch(entrances, chance);
-                branch.climb(scenario, peril, step)
+                var branch = branchFromEntrance(entrances, chance);
+                branch.runUntilLevel(scenario, peril, step)
                         .ifPresent(time -> next.add(new Entrance(branch, time)));
                 made.run();
             }
@@ -228,16 +228,16 @@ public record RareEventEstimate(
         return steps;
     }
 
-    private static SplitRun branch(List<Entrance> entrances, SplittableRandom chance) {
+    private static SplitRun branchFromEntrance(List<Entrance> entrances, SplittableRandom chance) {
         if (entrances.isEmpty()) {
             return new SplitRun(chance.nextLong(), List.of());
         }
         var entrance = entrances.get(chance.nextInt(entrances.size()));
-        return entrance.branch().leaving(entrance.time(), chance.nextLong());
+        return entrance.branch().branchAt(entrance.time(), chance.nextLong());
     }
 
     /// The total number of runs.
     public int runs() {
-        return steps.stream().mapToInt(Step::runs).sum();
+        return levels.stream().mapToInt(Step::runs).sum();
     }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 record SplitRun(long seed, List<Reroll> rerolls) {
 
     /// Returns a child that follows this branch until a time, and then uses a new seed.
-    SplitRun leaving(SimTime after, long chances) {
+    SplitRun branchAt(SimTime after, long chances) {
         var all = new ArrayList<>(rerolls);
         all.add(new Reroll(after, chances));
         return new SplitRun(seed, List.copyOf(all));
@@ -30,20 +30,20 @@ record SplitRun(long seed, List<Reroll> rerolls) {
     /// Simulates this branch until it reaches a level of the rare event.
     ///
     /// @return the time at which the level was reached; empty if it never was
-    Optional<SimTime> climb(Scenario scenario, RareEvent peril, int step) {
-        var simulation = InProcessRunner.ready(scenario.withSeed(seed), rerolls);
+    Optional<SimTime> runUntilLevel(Scenario scenario, RareEvent peril, int step) {
+        var simulation = InProcessRunner.prepareSimulation(scenario.withSeed(seed), rerolls);
         var climb = new LevelWatcher(peril, step);
-        simulation.within(() -> Kronos.onObservation(climb::see));
+        simulation.within(() -> Kronos.onObservation(climb::onEntry));
         for (var reroll : rerolls) {
-            if (climb.reached().isEmpty()) {
+            if (climb.reachedAt().isEmpty()) {
                 check(simulation.runUntil(reroll.at()));
                 simulation.reseed(reroll.seed());
             }
         }
-        if (climb.reached().isEmpty()) {
+        if (climb.reachedAt().isEmpty()) {
             check(simulation.runUntil(scenario.phases().end()));
         }
-        return climb.reached();
+        return climb.reachedAt();
     }
 
     private static void check(Outcome outcome) {

@@ -34,18 +34,19 @@ import java.util.stream.Stream;
 /// The first line holds the estimate's settings, and a last line marks completion. Thread-safe.
 public final class SplittingLog implements AutoCloseable {
 
-    private static final String NAME = "ascents.ndjson";
-    private static final String END = "{\"complete\":true}";
-    private static final long SECOND = 1_000_000_000;
+    private static final String FILE_NAME = "ascents.ndjson";
+    private static final String COMPLETION_MARKER = "{\"complete\":true}";
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-    private final DirectoryLock folder;
+    private final DirectoryLock directoryLock;
     private final Path file;
     private final FileChannel channel;
-    private final Map<Long, List<Step>> known = new HashMap<>(); // its order does not matter
-    private long forced = System.nanoTime();
+    private final Map<Long, List<Step>> resultsBySeed =
+            new HashMap<>(); // its order does not matter
+    private long lastFsyncNanos = System.nanoTime();
 
-    private SplittingLog(DirectoryLock folder, Path file, FileChannel channel) {
-        this.folder = folder;
+    private SplittingLog(DirectoryLock directoryLock, Path file, FileChannel channel) {
+        this.directoryLock = directoryLock;
         this.file = file;
         this.channel = channel;
     }
@@ -58,11 +59,11 @@ public final class SplittingLog implements AutoCloseable {
     public static SplittingLog begin(
             Path folder, Scenario scenario, RareEvent peril, int runs, String version)
             throws IOException {
-        return alone(
+        return lockAndOpen(
                 folder,
                 file -> {
                     refuseUnfinished(file);
-                    return new VersionStamp(List.of(version)).into(plan(scenario, peril, runs))
+                    return new VersionStamp(List.of(version)).applyTo(plan(scenario, peril, runs))
                             + "\n";
                 });
     }
@@ -75,16 +76,17 @@ public final class SplittingLog implements AutoCloseable {
     public static SplittingLog resume(
             Path folder, Scenario scenario, RareEvent peril, int runs, String version)
             throws IOException {
-        madeBy(folder);
+        readVersionStamp(folder);
         var ours = new VersionStamp(List.of(version));
-        return alone(folder, file -> unfinished(file, plan(scenario, peril, runs), ours));
+        return lockAndOpen(
+                folder, file -> resumableContent(file, plan(scenario, peril, runs), ours));
     }
 
     /// The versions of Faultline that produced the estimate in a directory.
     ///
     /// @throws IllegalArgumentException if there is no estimate
-    public static VersionStamp madeBy(Path folder) throws IOException {
-        var file = folder.resolve(NAME);
+    public static VersionStamp readVersionStamp(Path folder) throws IOException {
+        var file = folder.resolve(FILE_NAME);
         if (!Files.exists(file)) {
             throw new IllegalArgumentException("no estimate found in " + folder);
         }
@@ -96,20 +98,20 @@ public final class SplittingLog implements AutoCloseable {
     /// Computes the initial content of the log, which replaces the existing file.
     @FunctionalInterface
     private interface Beginning {
-        String of(Path file) throws IOException;
+        String initialContent(Path file) throws IOException;
     }
 
     /// Locks the directory, and only then reads, rewrites and opens the log.
-    private static SplittingLog alone(Path folder, Beginning beginning) throws IOException {
-        var lock = DirectoryLock.of(folder);
+    private static SplittingLog lockAndOpen(Path folder, Beginning beginning) throws IOException {
+        var lock = DirectoryLock.acquire(folder);
         try {
-            var file = folder.resolve(NAME);
-            var text = beginning.of(file);
-            var known = known(file, text);
+            var file = folder.resolve(FILE_NAME);
+            var text = beginning.initialContent(file);
+            var known = resultsBySeed(file, text);
             WholeFile.write(file, text);
             var ascents =
                     new SplittingLog(lock, file, FileChannel.open(file, StandardOpenOption.APPEND));
-            ascents.known.putAll(known);
+            ascents.resultsBySeed.putAll(known);
             return ascents;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -122,7 +124,7 @@ public final class SplittingLog implements AutoCloseable {
             return;
         }
         var lines = Files.readAllLines(file);
-        if (lines.size() > 1 && !lines.getLast().equals(END)) {
+        if (lines.size() > 1 && !lines.getLast().equals(COMPLETION_MARKER)) {
             var folder = file.getParent();
             throw new IllegalArgumentException(
                     ("%s contains an unfinished estimate; continue with --resume %s, or choose"
@@ -132,33 +134,33 @@ public final class SplittingLog implements AutoCloseable {
     }
 
     /// The content of the log without its completion marker or a torn last line.
-    private static String unfinished(Path file, String plan, VersionStamp version)
+    private static String resumableContent(Path file, String plan, VersionStamp version)
             throws IOException {
         var text = Files.readString(file);
         var whole = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-        if (whole.isEmpty() || !isSame(whole.getFirst(), plan)) {
+        if (whole.isEmpty() || !isSamePlan(whole.getFirst(), plan)) {
             throw new IllegalArgumentException(
                     "the estimate in %s has different settings: the scenario, --set, --event, --runs and --plain must be the same; only --repeat may change"
                             .formatted(file.getParent()));
         }
-        var all = VersionStamp.in(whole.getFirst()).and(version);
-        return Stream.concat(Stream.of(all.into(plan)), whole.stream().skip(1))
-                .filter(line -> !line.equals(END))
+        var all = VersionStamp.in(whole.getFirst()).union(version);
+        return Stream.concat(Stream.of(all.applyTo(plan)), whole.stream().skip(1))
+                .filter(line -> !line.equals(COMPLETION_MARKER))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
     }
 
     /// Whether the settings are the same, ignoring the version that wrote them.
-    private static boolean isSame(String there, String plan) {
+    private static boolean isSamePlan(String there, String plan) {
         try {
-            return PlanNormalizer.ofSweep(VersionStamp.without(there))
-                    .equals(PlanNormalizer.ofSweep(plan));
+            return PlanNormalizer.normalizeSweep(VersionStamp.removeFrom(there))
+                    .equals(PlanNormalizer.normalizeSweep(plan));
         } catch (IllegalArgumentException e) {
             return false;
         }
     }
 
-    private static Map<Long, List<Step>> known(Path file, String text) {
+    private static Map<Long, List<Step>> resultsBySeed(Path file, String text) {
         var known = new HashMap<Long, List<Step>>();
         text.lines()
                 .skip(1)
@@ -180,7 +182,7 @@ public final class SplittingLog implements AutoCloseable {
                 .with("event", peril.name())
                 .with("runs", runs)
                 .with("scenario", ScenarioWriter.write(scenario))
-                .line();
+                .toCompactJson();
     }
 
     private static List<Step> steps(Fields ascent) {
@@ -191,13 +193,13 @@ public final class SplittingLog implements AutoCloseable {
     }
 
     /// The logged result of the ascent with a seed.
-    synchronized Optional<List<Step>> of(long seed) {
-        return Optional.ofNullable(known.get(seed));
+    synchronized Optional<List<Step>> resultFor(long seed) {
+        return Optional.ofNullable(resultsBySeed.get(seed));
     }
 
     /// All logged ascents, in seed order.
-    synchronized List<List<Step>> all() {
-        return known.entrySet().stream()
+    synchronized List<List<Step>> allResults() {
+        return resultsBySeed.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
                 .toList();
@@ -205,13 +207,13 @@ public final class SplittingLog implements AutoCloseable {
 
     /// Logs a finished ascent.
     synchronized void add(long seed, List<Step> steps) {
-        known.put(seed, steps);
-        write(new JsonObject().with("seed", seed).with("steps", steps).line());
+        resultsBySeed.put(seed, steps);
+        write(new JsonObject().with("seed", seed).with("steps", steps).toCompactJson());
     }
 
     /// Marks the estimate as complete.
-    public void complete() {
-        write(END);
+    public void markComplete() {
+        write(COMPLETION_MARKER);
     }
 
     private synchronized void write(String line) {
@@ -220,9 +222,9 @@ public final class SplittingLog implements AutoCloseable {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
-            if (System.nanoTime() - forced >= SECOND) {
+            if (System.nanoTime() - lastFsyncNanos >= NANOS_PER_SECOND) {
                 channel.force(false);
-                forced = System.nanoTime();
+                lastFsyncNanos = System.nanoTime();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(WholeFile.unwritten(file, e));
@@ -231,7 +233,7 @@ public final class SplittingLog implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
-        try (folder;
+        try (directoryLock;
                 channel) {
             channel.force(false);
         } catch (IOException e) {

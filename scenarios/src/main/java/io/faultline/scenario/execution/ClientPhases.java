@@ -32,23 +32,23 @@ final class ClientPhases {
     private final Simulation simulation;
     private final List<Path> directories = new ArrayList<>();
     private Scenario scenario;
-    private Consumer<Scenario> planning = _ -> {};
+    private Consumer<Scenario> faultScheduler = _ -> {};
     private RunPhase phase = RunPhase.WARMUP;
-    private Outcome last;
+    private Outcome lastOutcome;
 
     /// When the next phase may begin; empty if none will.
-    private Optional<SimTime> due;
+    private Optional<SimTime> nextPhaseAt;
 
     ClientPhases(Scenario scenario, Simulation simulation) {
         this.scenario = scenario;
         this.simulation = simulation;
-        due = scenario.clients().map(_ -> scenario.phases().start());
+        nextPhaseAt = scenario.clients().map(_ -> scenario.phases().start());
     }
 
     /// The processes of the clients.
-    List<Part> parts(ProgramDirectories roots) {
+    List<Part> clientProcesses(ProgramDirectories roots) {
         var parts = new ArrayList<Part>();
-        var load = scenario.system().load(scenario.phases(), scenario.seed());
+        var load = scenario.system().loadProfile(scenario.phases(), scenario.seed());
         boolean probes =
                 load.isPresent()
                         || !scenario.expect().progress().equals(Optional.of(OptionalLimit.OFF));
@@ -56,7 +56,7 @@ final class ClientPhases {
                 .ifPresent(all ->
                         all.clients()
                                 .forEach((name, client) -> {
-                                    var directory = roots.make(name, Optional.empty());
+                                    var directory = roots.createRoot(name, Optional.empty());
                                     phase.announce(directory);
                                     directories.add(directory);
                                     parts.add(
@@ -65,7 +65,8 @@ final class ClientPhases {
                                                     List.copyOf(all.names()).indexOf(name),
                                                     client,
                                                     new ClientServers(
-                                                            ((Programs) scenario.system())::whole),
+                                                            ((Programs) scenario.system())
+                                                                    ::resolvedSettings),
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,
@@ -75,9 +76,9 @@ final class ClientPhases {
     }
 
     /// @param plan schedules the faults and actions, given the scenario with its actual warm-up
-    void plan(Consumer<Scenario> plan) {
+    void scheduleFaultsWith(Consumer<Scenario> plan) {
         if (scenario.clients().isPresent()) {
-            planning = plan;
+            faultScheduler = plan;
         } else {
             plan.accept(scenario);
         }
@@ -90,11 +91,11 @@ final class ClientPhases {
         if (scenario.clients().isEmpty()) {
             return AbortWatch.of(scenario).run(simulation, advance);
         }
-        while (phase == RunPhase.WARMUP && due.isPresent() && !isCutShort()) {
-            runUntil(due.get(), advance);
+        while (phase == RunPhase.WARMUP && nextPhaseAt.isPresent() && !isCutShort()) {
+            runUntil(nextPhaseAt.get(), advance);
         }
         if (phase == RunPhase.WARMUP) {
-            return Ended.byItself(last);
+            return Ended.byItself(lastOutcome);
         }
         var ended = AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
         return new Ended(
@@ -107,40 +108,43 @@ final class ClientPhases {
         if (scenario.clients().isEmpty()) {
             return advance.apply(end);
         }
-        while (due.isPresent() && !due.get().isAfter(end) && !isCutShort()) {
-            last = advance.apply(due.get());
+        while (nextPhaseAt.isPresent() && !nextPhaseAt.get().isAfter(end) && !isCutShort()) {
+            lastOutcome = advance.apply(nextPhaseAt.get());
             if (!isCutShort()) {
-                next(scenario.clients().get());
+                tryNextPhase(scenario.clients().get());
             }
         }
-        boolean hasGivenUp = phase == RunPhase.WARMUP && due.isEmpty();
+        boolean hasGivenUp = phase == RunPhase.WARMUP && nextPhaseAt.isEmpty();
         if (!hasGivenUp && !isCutShort() && !end.isBefore(simulation.now())) {
-            last = advance.apply(end);
+            lastOutcome = advance.apply(end);
         }
-        return last;
+        return lastOutcome;
     }
 
     private boolean isCutShort() {
-        return last != null
-                && last.ending() != Ending.END_TIME
-                && last.ending() != Ending.EXHAUSTED;
+        return lastOutcome != null
+                && lastOutcome.ending() != Ending.END_TIME
+                && lastOutcome.ending() != Ending.EXHAUSTED;
     }
 
-    private void next(Clients clients) {
+    private void tryNextPhase(Clients clients) {
         if (phase == RunPhase.WARMUP) {
             var least = scenario.phases().warmup();
             if (clients.warmup(least, simulation.trace()).isEmpty()) {
                 var limit = SimTime.of(clients.longestWarmup(least));
-                due = due.map(now -> now.plus(Clients.STEP)).filter(time -> !time.isAfter(limit));
+                nextPhaseAt =
+                        nextPhaseAt
+                                .map(now -> now.plus(Clients.WARMUP_STEP))
+                                .filter(time -> !time.isAfter(limit));
                 return;
             }
             scenario = scenario.asRun(simulation.trace());
-            simulation.within(() -> planning.accept(scenario));
+            simulation.within(() -> faultScheduler.accept(scenario));
         }
         phase = RunPhase.values()[phase.ordinal() + 1];
         directories.forEach(phase::announce);
         var parts = scenario.phases().parts();
-        due =
+        nextPhaseAt =
                 switch (phase) {
                     case CHAOS -> Optional.of(parts.quiet());
                     case QUIET -> Optional.of(parts.verify());

@@ -28,11 +28,11 @@ import java.util.Set;
 /// only for a server of declared clients, since other programs may be periodic jobs.
 public final class CrashLoop {
     /// How many equal exits make a loop.
-    public static final int EXITS = 3;
+    public static final int EXITS_PER_LOOP = 3;
 
-    private final Set<String> watched = new HashSet<>();
+    private final Set<String> watchedHosts = new HashSet<>();
     private final Set<String> servers = new HashSet<>();
-    private final Set<String> unstarted = new HashSet<>();
+    private final Set<String> unstartedHosts = new HashSet<>();
     private final Map<String, Attempt> attempts = new HashMap<>(); // never iterated
     private final Map<String, List<Exit>> exits = new HashMap<>(); // never iterated
     private boolean hasFault;
@@ -40,10 +40,10 @@ public final class CrashLoop {
     private static final class Attempt {
         private String lastLine = "";
         private Optional<String> exception = Optional.empty();
-        private boolean counts;
+        private boolean countsTowardsLoop;
 
-        Attempt(boolean counts) {
-            this.counts = counts;
+        Attempt(boolean countsTowardsLoop) {
+            this.countsTowardsLoop = countsTowardsLoop;
         }
     }
 
@@ -52,14 +52,16 @@ public final class CrashLoop {
 
     private CrashLoop(Scenario scenario, Programs programs) {
         var hosts = programs.hosts();
-        hosts.stream().filter(host -> !waitsForInitSteps(programs, host)).forEach(unstarted::add);
+        hosts.stream()
+                .filter(host -> !waitsForInitSteps(programs, host))
+                .forEach(unstartedHosts::add);
         hosts.stream()
                 .filter(host ->
                         scenario.expect().observed().stream()
                                 .noneMatch(it ->
                                         it.pattern().kind().equals(ProgramExited.class)
                                                 && it.by().map(host::equals).orElse(true)))
-                .forEach(watched::add);
+                .forEach(watchedHosts::add);
         scenario.clients().stream()
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
@@ -69,7 +71,7 @@ public final class CrashLoop {
     /// Such a replica never starts if a step fails, so no program can usefully wait for it.
     private static boolean waitsForInitSteps(Programs programs, String host) {
         var program = programs.programOn(host).orElseThrow();
-        return programs.whole(program).before().isPresent()
+        return programs.resolvedSettings(program).before().isPresent()
                 && !programs.hosts(program).getFirst().equals(host);
     }
 
@@ -106,18 +108,18 @@ public final class CrashLoop {
         switch (entry.what()) {
             case FaultInjected _ -> hasFault = true;
             case ProgramStarted _ -> {
-                unstarted.remove(host);
-                attempts.put(host, new Attempt(watched.contains(host)));
+                unstartedHosts.remove(host);
+                attempts.put(host, new Attempt(watchedHosts.contains(host)));
             }
             case Printed(var line, _)
                     when !line.isBlank() && !Character.isWhitespace(line.charAt(0)) ->
                     attempt(host).lastLine = line;
             case ProgramObserved.UncaughtException thrown ->
                     attempt(host).exception = Optional.of(thrown.exception());
-            case PortOpened _ -> attempt(host).counts = false;
-            case ConnectionFailed failed -> attempt(failed.node().name()).counts = false;
+            case PortOpened _ -> attempt(host).countsTowardsLoop = false;
+            case ConnectionFailed failed -> attempt(failed.node().name()).countsTowardsLoop = false;
             case ProgramExited(int code) -> {
-                return exited(host, code);
+                return recordExit(host, code);
             }
             default -> {}
         }
@@ -128,12 +130,12 @@ public final class CrashLoop {
         return attempts.computeIfAbsent(host, _ -> new Attempt(false));
     }
 
-    private boolean exited(String host, int code) {
+    private boolean recordExit(String host, int code) {
         var exit = new Exit(code, attempt(host).exception.orElse(attempt(host).lastLine));
         var row = exits.computeIfAbsent(host, _ -> new ArrayList<>());
         boolean counts =
-                attempt(host).counts
-                        && unstarted.isEmpty()
+                attempt(host).countsTowardsLoop
+                        && unstartedHosts.isEmpty()
                         && (code != 0 || servers.contains(host));
         if (!counts || !row.contains(exit)) {
             row.clear();
@@ -141,6 +143,6 @@ public final class CrashLoop {
         if (counts) {
             row.add(exit);
         }
-        return row.size() == EXITS;
+        return row.size() == EXITS_PER_LOOP;
     }
 }

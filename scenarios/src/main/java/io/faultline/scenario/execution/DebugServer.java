@@ -29,12 +29,12 @@ public final class DebugServer implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
 
     /// The classes that steps skip: the patch inserts calls to them in every loop and system call.
-    private static final String RUNTIME = "io.faultline.*";
+    private static final String SKIPPED_RUNTIME_CLASSES = "io.faultline.*";
 
-    private final SimTime at;
+    private final SimTime stopTime;
     private final Consumer<String> onStop;
-    private final ServerSocket forDebugger;
-    private final ServerSocket forAgent;
+    private final ServerSocket debuggerSocket;
+    private final ServerSocket agentSocket;
     private final List<Closeable> sockets = new ArrayList<>();
     private final CompletableFuture<SimulationHandle> simulation = new CompletableFuture<>();
     private boolean isClosed;
@@ -45,11 +45,12 @@ public final class DebugServer implements AutoCloseable {
     ///
     /// @param port the port for the debugger; 0 selects a free port
     /// @param onStop receives the address for the debugger when the run has stopped
-    public DebugServer(int port, SimTime at, Consumer<String> onStop) throws IOException {
-        this.at = at;
+    public DebugServer(int port, SimTime stopTime, Consumer<String> onStop) throws IOException {
+        this.stopTime = stopTime;
         this.onStop = onStop;
-        this.forDebugger = closeLater(new ServerSocket(port, 0, InetAddress.ofLiteral(LOOPBACK)));
-        this.forAgent = closeLater(new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK)));
+        this.debuggerSocket =
+                closeLater(new ServerSocket(port, 0, InetAddress.ofLiteral(LOOPBACK)));
+        this.agentSocket = closeLater(new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK)));
     }
 
     /// Whether this Java runtime includes the JDWP agent.
@@ -57,8 +58,8 @@ public final class DebugServer implements AutoCloseable {
         return ModuleFinder.ofSystem().find("jdk.jdwp.agent").isPresent();
     }
 
-    SimTime at() {
-        return at;
+    SimTime stopTime() {
+        return stopTime;
     }
 
     /// Whether the run reached the time of the stop.
@@ -77,7 +78,7 @@ public final class DebugServer implements AutoCloseable {
         return List.of(
                 "-agentlib:jdwp=transport=dt_socket,server=n,suspend=y,quiet=y,"
                         + "includevirtualthreads=y,address="
-                        + address(forAgent),
+                        + address(agentSocket),
                 "-D" + GuestJvm.DEBUG_PROPERTY + "=true",
                 // Sequential identity hash codes; see DebuggerHashCodes in the patched JDK.
                 "-XX:+UnlockExperimentalVMOptions",
@@ -106,20 +107,23 @@ public final class DebugServer implements AutoCloseable {
 
     private void serve() {
         try {
-            var agent = new JdwpConnection(closeLater(forAgent.accept()));
-            forAgent.close();
-            agent.greet();
+            var agent = new JdwpConnection(closeLater(agentSocket.accept()));
+            agentSocket.close();
+            agent.initiateHandshake();
             var vmStart = agent.read();
             runUntilStop(agent);
             var running = simulation.join();
             hasStopped = true;
-            onStop.accept(address(forDebugger));
+            onStop.accept(address(debuggerSocket));
             var debugger = acceptDebugger();
             debugger.write(vmStart);
             Thread.ofPlatform().daemon().name("debuggee").start(() -> relay(agent, debugger));
             var command = debugger.read();
             for (; !command.isExit(); command = debugger.read()) {
-                agent.write(command.isStepRequest() ? command.skipping(RUNTIME) : command);
+                agent.write(
+                        command.isStepRequest()
+                                ? command.withClassExclusion(SKIPPED_RUNTIME_CLASSES)
+                                : command);
             }
             wasTerminated = true;
             debugger.write(command.reply());
@@ -143,11 +147,11 @@ public final class DebugServer implements AutoCloseable {
 
     private JdwpConnection acceptDebugger() throws IOException {
         while (true) {
-            var socket = closeLater(forDebugger.accept());
+            var socket = closeLater(debuggerSocket.accept());
             try {
                 var debugger = new JdwpConnection(socket);
-                debugger.answerGreeting();
-                forDebugger.close();
+                debugger.acceptHandshake();
+                debuggerSocket.close();
                 return debugger;
             } catch (IOException _) {
                 socket.close(); // Not a debugger: some tools first check whether the port is open.

@@ -24,10 +24,10 @@ public record FileCopy(String host, SimTime at, Optional<Integer> crash, String 
     }
 
     /// Makes the copy, or arranges for it, when the run has stopped at its time.
-    void make(World world) {
+    void copyOrSchedule(World world) {
         var disks = HostDisks.of(world);
         crash.ifPresentOrElse(
-                number -> disks.copyAround(host, number, Path.of(to)),
+                number -> disks.requestCrashCopies(host, number, Path.of(to)),
                 () -> disks.copy(host, Path.of(to)));
     }
 }

@@ -39,25 +39,26 @@ final class ForkedRunner implements SimulationRunner {
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
 
     /// They start a worker when it is first needed.
-    private static final WorkerJvmPool PATCHED = new WorkerJvmPool(ForkedRunner::patched);
+    private static final WorkerJvmPool PATCHED_JDK_POOL =
+            new WorkerJvmPool(ForkedRunner::patchedJvmCommand);
 
-    private static final WorkerJvmPool LINKED =
+    private static final WorkerJvmPool LINKED_JDK_POOL =
             new WorkerJvmPool(() ->
-                    WorkerImage.ours()
+                    WorkerImage.forCurrentBuild()
                             .flatMap(WorkerImage::command)
-                            .orElseGet(ForkedRunner::patched));
+                            .orElseGet(ForkedRunner::patchedJvmCommand));
 
     private static final AtomicBoolean HAS_RUN_NATIVE_PROGRAMS = new AtomicBoolean();
 
-    private final Scenario planned;
+    private final Scenario plannedScenario;
 
     ForkedRunner(Scenario scenario) {
-        planned = scenario;
+        plannedScenario = scenario;
     }
 
     /// Whether all hosts but the declared clients are native.
     private boolean isNative() {
-        return planned.system() instanceof Programs programs
+        return plannedScenario.system() instanceof Programs programs
                 && programs.code().stream()
                         .map(ProgramCode::settings)
                         .allMatch(it -> it.isNative());
@@ -69,14 +70,14 @@ final class ForkedRunner implements SimulationRunner {
         if (isNative()) {
             HAS_RUN_NATIVE_PROGRAMS.set(true);
         }
-        return isNative() && WorkerBypass.take(scenario, options)
+        return isNative() && WorkerBypass.tryClaim(scenario, options)
                 ? job.simulate(scenario, options.watcher()::runs, InspectionPoints.none())
                 : run(job, options);
     }
 
     private SimulationOutput run(WorkerJob<SimulationOutput> job, Run.Options options) {
         try {
-            return (options.isFresh() ? pool().fresh() : pool())
+            return (options.isFresh() ? pool().emptyCopy() : pool())
                     .run(
                             job,
                             options.watcher()::runs,
@@ -88,7 +89,7 @@ final class ForkedRunner implements SimulationRunner {
     }
 
     @Override
-    public void expectSeries() {
+    public void expectManyRuns() {
         pool().run(new SeriesJob(), _ -> {}, _ -> true, _ -> false);
     }
 
@@ -109,7 +110,7 @@ final class ForkedRunner implements SimulationRunner {
         }
         var traced =
                 DeterminismCheck.ofOutputs(agenda ->
-                        run(RunJob.of(drawn, options.on(agenda)).tracingCalls(), options));
+                        run(RunJob.of(drawn, options.on(agenda)).withSyscallTracing(), options));
         return RecordCopier.in(check, "observation", traced.observation().or(check::observation));
     }
 
@@ -119,7 +120,7 @@ final class ForkedRunner implements SimulationRunner {
     }
 
     @Override
-    public Optional<Run.Options> isolated(Run.Options options) {
+    public Optional<Run.Options> isolatedRerunOptions(Run.Options options) {
         return Optional.of(options.inFreshJvm());
     }
 
@@ -136,43 +137,45 @@ final class ForkedRunner implements SimulationRunner {
     }
 
     private WorkerJvmPool pool() {
-        return isNative() && WorkerImage.ours().isPresent() ? LINKED : PATCHED;
+        return isNative() && WorkerImage.forCurrentBuild().isPresent()
+                ? LINKED_JDK_POOL
+                : PATCHED_JDK_POOL;
     }
 
-    private static JvmCommand patched() {
-        return JvmCommand.of(options(System.getProperty("os.name")));
+    private static JvmCommand patchedJvmCommand() {
+        return JvmCommand.of(jvmOptions(System.getProperty("os.name")));
     }
 
     /// Returns the JVM options of a worker.
     ///
     /// @param system the name of the operating system
     /// @throws ScenarioException if programs cannot run in virtual time on this machine
-    static List<String> options(String system) {
+    static List<String> jvmOptions(String system) {
         if (!system.equals("Linux")) {
-            throw unable(
+            throw cannotRunError(
                     "programs require Linux, but this is %s; use a Linux container: docker run --rm --volume \"$PWD:/work\" faultline run FILE (see docs/guide/install.md for the image)"
                             .formatted(system));
         }
         try {
             var jdk = PatchedJdk.key();
-            var options = new ArrayList<>(PatchedJdk.optionsFor(patch(jdk)));
+            var options = new ArrayList<>(PatchedJdk.optionsFor(patchDirectory(jdk)));
             options.add(TransformedClassFiles.option(jdk));
-            options.addAll(tuning());
+            options.addAll(tuningOptions());
             return options;
         } catch (IllegalStateException e) {
-            throw unable(e.getMessage());
+            throw cannotRunError(e.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot build the patched JDK for programs", e);
         }
     }
 
     /// The directory of the patched JDK, which is built on first use.
-    static Path patch(String key) throws IOException {
+    static Path patchDirectory(String key) throws IOException {
         return CacheEntry.of("jdk", key).get(PatchedJdk::make).toAbsolutePath();
     }
 
     /// The options of a worker that do not depend on how its JDK is patched.
-    static List<String> tuning() {
+    static List<String> tuningOptions() {
         var options = new ArrayList<String>();
         options.add("-Xmx" + Runtime.getRuntime().maxMemory());
         options.add("-XX:+UseSerialGC");
@@ -201,7 +204,7 @@ final class ForkedRunner implements SimulationRunner {
         return HAS_RUN_NATIVE_PROGRAMS.get();
     }
 
-    private static ScenarioException unable(String why) {
+    private static ScenarioException cannotRunError(String why) {
         var problems = new Problems();
         problems.add(Place.whole("faultline"), why);
         return ScenarioException.invalid(problems);

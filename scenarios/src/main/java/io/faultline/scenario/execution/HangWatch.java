@@ -24,14 +24,14 @@ import java.util.function.Function;
 /// an event nor an observation, so it does not change the run.
 final class HangWatch {
 
-    private static final ProgramsUp UP = new ProgramsUp();
+    private static final ProgramsUp PROGRAMS_UP = new ProgramsUp();
 
     private final Scenario scenario;
     private final Simulation simulation;
     private final World world;
     private boolean isPastDeadline;
-    private Optional<HostStacks> atDeadlock = Optional.empty();
-    private Optional<HostStacks> atDeadline = Optional.empty();
+    private Optional<HostStacks> stacksAtDeadlock = Optional.empty();
+    private Optional<HostStacks> stacksAtDeadline = Optional.empty();
 
     HangWatch(Scenario scenario, Simulation simulation, World world) {
         this.scenario = scenario;
@@ -39,15 +39,15 @@ final class HangWatch {
         this.world = world;
         if (scenario.system().isBlackBox()) {
             simulation.listen(entry -> {
-                if (entry.what() instanceof ThreadDeadlock && atDeadlock.isEmpty()) {
-                    atDeadlock = dump(entry.time());
+                if (entry.what() instanceof ThreadDeadlock && stacksAtDeadlock.isEmpty()) {
+                    stacksAtDeadlock = dump(entry.time());
                 }
             });
         }
     }
 
     private static boolean isProgramsUp(Eventually expected) {
-        return expected.goal().equals(UP.name());
+        return expected.goal().equals(PROGRAMS_UP.name());
     }
 
     private Phases phases() {
@@ -70,7 +70,7 @@ final class HangWatch {
     }
 
     /// Wraps a function that advances the simulation, so that it stops at the deadline on the way.
-    Function<SimTime, Outcome> around(Function<SimTime, Outcome> runUntil) {
+    Function<SimTime, Outcome> withDeadlineStop(Function<SimTime, Outcome> runUntil) {
         return end -> {
             var due = deadline().filter(end::isAfter);
             if (due.isPresent()) {
@@ -79,8 +79,8 @@ final class HangWatch {
                 if (!isComplete(outcome)) {
                     return outcome;
                 }
-                if (!UP.holds(simulation.trace())) {
-                    atDeadline = dump(due.get());
+                if (!PROGRAMS_UP.holds(simulation.trace())) {
+                    stacksAtDeadline = dump(due.get());
                 }
             }
             return runUntil.apply(end);
@@ -98,8 +98,8 @@ final class HangWatch {
             return HangDumps.NONE;
         }
         return new HangDumps(
-                atDeadlock,
-                atDeadline.filter(_ -> !isDeadlineDeferred()),
+                stacksAtDeadlock,
+                stacksAtDeadline.filter(_ -> !isDeadlineDeferred()),
                 isComplete(outcome) && mayHang() ? dump(outcome.clock()) : Optional.empty());
     }
 
@@ -121,7 +121,7 @@ final class HangWatch {
         return trace.has(ThreadStuck.class)
                 || trace.has(ProgramHung.class)
                 || expect.eventually().stream()
-                        .anyMatch(it -> !isProgramsUp(it) || !UP.holds(trace))
+                        .anyMatch(it -> !isProgramsUp(it) || !PROGRAMS_UP.holds(trace))
                 || expect.judge(trace, phases()).stream()
                         .anyMatch(finding -> !finding.held() && finding.witness().isEmpty());
     }

@@ -64,7 +64,8 @@ public final class InProcessRunner implements SimulationRunner {
     SimulationOutput run(
             Scenario scenario, Run.Options options, InspectionPoints stops, boolean tracesCalls) {
         var ready =
-                ready(scenario, options.alteration(), options.replay(), options.agenda(), setups);
+                prepareSimulation(
+                        scenario, options.alteration(), options.replay(), options.agenda(), setups);
         if (!(scenario.system() instanceof Programs programs)) {
             return run(scenario, options, ready, stops);
         }
@@ -73,7 +74,7 @@ public final class InProcessRunner implements SimulationRunner {
             NativeSpec.traceCalls(ready.world);
         }
         try (var memory = new ProgramMemory(ready.simulation)) {
-            return memory.checked(run(scenario, options, ready, stops));
+            return memory.truncateIfOutOfMemory(run(scenario, options, ready, stops));
         } finally {
             NativeSpec.discardProcesses(ready.world);
         }
@@ -87,22 +88,23 @@ public final class InProcessRunner implements SimulationRunner {
         var hangs = new HangWatch(scenario, simulation, ready.world);
         var output =
                 Optional.of(scenario)
-                        .filter(Inspection::isPossible)
+                        .filter(Inspection::isInspectable)
                         .map(_ -> new OutputLimit(simulation, scenario.limits()));
         var failure = Optional.<SimulationException>empty();
         var refusal = Optional.<String>empty();
         Ended ended;
         try {
             options.watcher().runs(SimulationHandle.of(simulation));
-            alteration.reroll().ifPresent(reroll -> reroll(ready, reroll));
+            alteration.reroll().ifPresent(reroll -> runAndReseed(ready, reroll));
             ended =
                     ready.clients.run(
                             ready.world,
-                            hangs.around(end -> stops.runUntil(end, simulation, ready.world)));
+                            hangs.withDeadlineStop(
+                                    end -> stops.runUntil(end, simulation, ready.world)));
         } catch (SimulationException broken) {
             if (broken.getCause() instanceof UnsupportedInSimulation unsupported) {
                 refusal = Optional.of(unsupported.getMessage());
-            } else if (!memory.explains(broken)) {
+            } else if (!memory.recordIfOutOfMemory(broken)) {
                 failure = Optional.of(broken);
             }
             ended =
@@ -121,8 +123,8 @@ public final class InProcessRunner implements SimulationRunner {
                 ended.failed().stream().map(Threshold::toString).toList(),
                 failure,
                 refusal,
-                memory.exhausted(),
-                output.flatMap(OutputLimit::exceeded),
+                memory.shortage(),
+                output.flatMap(OutputLimit::exceededMessage),
                 ready.world.truth().partings(),
                 HostDisks.of(ready.world).losses(),
                 RequestLog.of(ready.world).requests(dependencies(scenario, ready.world)),
@@ -158,7 +160,7 @@ public final class InProcessRunner implements SimulationRunner {
 
     @Override
     public Trace traceUntil(Scenario scenario, SimTime until) {
-        var simulation = ready(scenario, "", Agenda.LADDER);
+        var simulation = prepareSimulation(scenario, "", Agenda.LADDER);
         simulation.runUntil(until);
         return simulation.trace();
     }
@@ -166,8 +168,8 @@ public final class InProcessRunner implements SimulationRunner {
     @Override
     public DeterminismCheck checkDeterminism(Scenario scenario, String replay) {
         return DeterminismCheck.of(
-                agenda -> ready(scenario, replay, agenda),
-                simulation -> finish(scenario, simulation));
+                agenda -> prepareSimulation(scenario, replay, agenda),
+                simulation -> runToEnd(scenario, simulation));
     }
 
     @Override
@@ -175,7 +177,7 @@ public final class InProcessRunner implements SimulationRunner {
         if (scenario.topology().partitions() == 0) {
             return Optional.empty();
         }
-        var ready = ready(scenario, Alteration.NONE, "", Agenda.LADDER, Map.of());
+        var ready = prepareSimulation(scenario, Alteration.NONE, "", Agenda.LADDER, Map.of());
         return ClusterMap.atStart(
                 ready.simulation.trace(),
                 scenario.topology().places(),
@@ -183,12 +185,12 @@ public final class InProcessRunner implements SimulationRunner {
     }
 
     @Override
-    public void expectSeries() {
+    public void expectManyRuns() {
         // The classes of a model are loaded only once anyway.
     }
 
     @Override
-    public Optional<Run.Options> isolated(Run.Options options) {
+    public Optional<Run.Options> isolatedRerunOptions(Run.Options options) {
         return Optional.empty();
     }
 
@@ -202,28 +204,28 @@ public final class InProcessRunner implements SimulationRunner {
         return true;
     }
 
-    /// Runs a simulation that is [#ready] to its end.
-    static void finish(Scenario scenario, Simulation simulation) {
+    /// Runs a simulation that is [#prepareSimulation] to its end.
+    static void runToEnd(Scenario scenario, Simulation simulation) {
         AbortWatch.of(scenario).run(simulation);
     }
 
     /// Returns a prepared simulation that has not run any event.
-    static Simulation ready(Scenario scenario, String replay, Agenda agenda) {
-        return ready(scenario, Alteration.NONE, replay, agenda, Map.of()).simulation;
+    static Simulation prepareSimulation(Scenario scenario, String replay, Agenda agenda) {
+        return prepareSimulation(scenario, Alteration.NONE, replay, agenda, Map.of()).simulation;
     }
 
     /// Returns a prepared simulation whose random fault times change at the given instants. The
     /// caller [reseeds][Simulation#reseed] it at those instants.
     ///
     /// @param rerolls in order of time
-    public static Simulation ready(Scenario scenario, List<Reroll> rerolls) {
+    public static Simulation prepareSimulation(Scenario scenario, List<Reroll> rerolls) {
         var simulation =
                 new Simulation(
                         new Simulation.Settings(
                                 scenario.seed(), scenario.limits().events(), "", Agenda.LADDER));
         var drawn = scenario.drawn();
         simulation.within(() ->
-                prepare(
+                buildWorld(
                         drawn,
                         Alteration.NONE,
                         rerolls,
@@ -234,7 +236,7 @@ public final class InProcessRunner implements SimulationRunner {
 
     private record Ready(Simulation simulation, World world, ClientPhases clients) {}
 
-    private static Ready ready(
+    private static Ready prepareSimulation(
             Scenario scenario,
             Alteration alteration,
             String replay,
@@ -247,12 +249,13 @@ public final class InProcessRunner implements SimulationRunner {
         var world = new AtomicReference<World>();
         var drawn = scenario.drawn();
         var clients = new ClientPhases(drawn, simulation);
-        simulation.within(() -> world.set(prepare(drawn, alteration, List.of(), clients, setups)));
+        simulation.within(
+                () -> world.set(buildWorld(drawn, alteration, List.of(), clients, setups)));
         return new Ready(simulation, world.get(), clients);
     }
 
     /// Runs until the instant of a reroll, and changes the seed there.
-    private static void reroll(Ready ready, Reroll reroll) {
+    private static void runAndReseed(Ready ready, Reroll reroll) {
         var simulation = ready.simulation;
         if (reroll.at().isAfter(SimTime.ZERO)) {
             ready.clients.runUntil(new SimTime(reroll.at().nanos() - 1), simulation::runUntil);
@@ -260,7 +263,7 @@ public final class InProcessRunner implements SimulationRunner {
         simulation.reseed(reroll.seed());
     }
 
-    private static World prepare(
+    private static World buildWorld(
             Scenario scenario,
             Alteration alteration,
             List<Reroll> rerolls,
@@ -272,8 +275,8 @@ public final class InProcessRunner implements SimulationRunner {
             parts.addAll(
                     new ProgramProcesses(
                                     programs, scenario.phases(), scenario.seed(), roots, setups)
-                            .parts());
-            parts.addAll(clients.parts(roots));
+                            .createProcesses());
+            parts.addAll(clients.clientProcesses(roots));
         }
         scenario.roles().ifPresent(parts::add);
         var world =
@@ -290,7 +293,7 @@ public final class InProcessRunner implements SimulationRunner {
         }
         var sizes = scenario.sizes();
         if (!sizes.isEmpty()) {
-            NameService.of(world).observe(sizes);
+            NameService.of(world).observeReceivedSizes(sizes);
         }
         if (scenario.observesSystemCalls()) {
             NameService.of(world).observeConnections();
@@ -300,8 +303,8 @@ public final class InProcessRunner implements SimulationRunner {
             RequestLog.of(world).recordTransactions();
         }
         world.coordinator().prevent(alteration.prevented());
-        clients.plan(asRun -> {
-            plan(asRun, world, alteration, rerolls);
+        clients.scheduleFaultsWith(asRun -> {
+            scheduleFaultsAndScript(asRun, world, alteration, rerolls);
             if (asRun.phases().end().isAfter(scenario.phases().end())) {
                 ProcessSpec.extendRun(world, asRun.phases().end().nanos());
             }
@@ -311,7 +314,7 @@ public final class InProcessRunner implements SimulationRunner {
     }
 
     /// Schedules the faults and the script, at the start of the run or of its chaos phase.
-    private static void plan(
+    private static void scheduleFaultsAndScript(
             Scenario scenario, World world, Alteration alteration, List<Reroll> rerolls) {
         var phases = scenario.phases();
         var faults = new FaultPlan(world, scenario.budget());

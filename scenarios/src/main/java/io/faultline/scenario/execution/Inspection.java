@@ -16,14 +16,14 @@ import java.util.Optional;
 /// virtual times: to take thread dumps, copy a host's files, or attach a debugger.
 public final class Inspection {
 
-    private final List<SimTime> dumpsAt;
+    private final List<SimTime> dumpTimes;
     private final Optional<DebugServer> debugServer;
     private final Optional<FileCopy> copy;
     private List<ThreadDump> dumps = List.of();
 
-    /// @param dumpsAt the times of the thread dumps
-    public Inspection(List<SimTime> dumpsAt, Optional<DebugServer> debugServer) {
-        this(dumpsAt, debugServer, Optional.empty());
+    /// @param dumpTimes the times of the thread dumps
+    public Inspection(List<SimTime> dumpTimes, Optional<DebugServer> debugServer) {
+        this(dumpTimes, debugServer, Optional.empty());
     }
 
     /// Creates an inspection that only copies files.
@@ -32,14 +32,14 @@ public final class Inspection {
     }
 
     private Inspection(
-            List<SimTime> dumpsAt, Optional<DebugServer> debugServer, Optional<FileCopy> copy) {
+            List<SimTime> dumpTimes, Optional<DebugServer> debugServer, Optional<FileCopy> copy) {
         this.copy = copy;
-        this.dumpsAt = List.copyOf(dumpsAt);
+        this.dumpTimes = List.copyOf(dumpTimes);
         this.debugServer = debugServer;
     }
 
     /// Whether a scenario has threads to inspect. A model has none.
-    public static boolean isPossible(Scenario scenario) {
+    public static boolean isInspectable(Scenario scenario) {
         return SimulationRunner.of(scenario) instanceof ForkedRunner;
     }
 
@@ -48,10 +48,10 @@ public final class Inspection {
         var job =
                 new InspectionJob(
                         RunJob.of(scenario, options),
-                        dumpsAt,
-                        debugServer.map(DebugServer::at),
+                        dumpTimes,
+                        debugServer.map(DebugServer::stopTime),
                         copy);
-        var jvmOptions = new ArrayList<>(ForkedRunner.options(System.getProperty("os.name")));
+        var jvmOptions = new ArrayList<>(ForkedRunner.jvmOptions(System.getProperty("os.name")));
         debugServer.ifPresent(server -> jvmOptions.addAll(server.start()));
         try {
             var output =

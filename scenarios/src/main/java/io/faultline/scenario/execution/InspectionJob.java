@@ -43,7 +43,8 @@ record InspectionJob(
                             if (dumpsAt.contains(now)) {
                                 dumps.add(ThreadDump.of(now, world));
                             }
-                            copy.filter(it -> it.at().equals(now)).ifPresent(it -> it.make(world));
+                            copy.filter(it -> it.at().equals(now))
+                                    .ifPresent(it -> it.copyOrSchedule(world));
                             if (debugAt.equals(Optional.of(now))) {
                                 DebuggerStop.reach();
                             }

@@ -18,19 +18,21 @@ import java.util.function.BiConsumer;
 /// does not change the run.
 final class InspectionPoints {
 
-    private final NavigableSet<SimTime> pending;
-    private final BiConsumer<SimTime, World> inspect;
-    private final Optional<SimTime> last;
+    private final NavigableSet<SimTime> pendingStops;
+    private final BiConsumer<SimTime, World> onStop;
+    private final Optional<SimTime> endTime;
 
-    InspectionPoints(Collection<SimTime> times, BiConsumer<SimTime, World> inspect) {
-        this(times, inspect, Optional.empty());
+    InspectionPoints(Collection<SimTime> times, BiConsumer<SimTime, World> onStop) {
+        this(times, onStop, Optional.empty());
     }
 
     private InspectionPoints(
-            Collection<SimTime> times, BiConsumer<SimTime, World> inspect, Optional<SimTime> last) {
-        this.last = last;
-        this.pending = new TreeSet<>(times);
-        this.inspect = inspect;
+            Collection<SimTime> times,
+            BiConsumer<SimTime, World> onStop,
+            Optional<SimTime> endTime) {
+        this.endTime = endTime;
+        this.pendingStops = new TreeSet<>(times);
+        this.onStop = onStop;
     }
 
     static InspectionPoints none() {
@@ -44,19 +46,19 @@ final class InspectionPoints {
 
     /// Like [Simulation#runUntil(SimTime)], but makes the stops on the way.
     Outcome runUntil(SimTime end, Simulation simulation, World world) {
-        if (last.filter(end::isAfter).isPresent()) {
-            var outcome = runUntil(last.get(), simulation, world);
+        if (endTime.filter(end::isAfter).isPresent()) {
+            var outcome = runUntil(endTime.get(), simulation, world);
             return new Outcome(Ending.STOPPED, outcome.clock(), outcome.events());
         }
-        while (!pending.isEmpty() && !pending.first().isAfter(end)) {
-            var stop = pending.removeFirst();
+        while (!pendingStops.isEmpty() && !pendingStops.first().isAfter(end)) {
+            var stop = pendingStops.removeFirst();
             if (stop.isAfter(simulation.now())) {
                 var outcome = simulation.runUntil(new SimTime(stop.nanos() - 1));
                 if (outcome.ending() != Ending.END_TIME && outcome.ending() != Ending.EXHAUSTED) {
                     return outcome;
                 }
             }
-            inspect.accept(stop, world);
+            onStop.accept(stop, world);
         }
         return simulation.runUntil(end);
     }

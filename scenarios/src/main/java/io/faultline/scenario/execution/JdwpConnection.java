@@ -15,7 +15,7 @@ import java.util.Arrays;
 final class JdwpConnection {
 
     private static final byte[] HANDSHAKE = "JDWP-Handshake".getBytes(US_ASCII);
-    private static final int HANDSHAKE_MILLIS = 5_000;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -29,11 +29,11 @@ final class JdwpConnection {
     /// A command or a reply, with its header: length, id, flags, and command or error code.
     record Packet(ByteBuffer bytes) {
 
-        private static final int ID = 4;
-        private static final int FLAGS = 8;
-        private static final int CODE = 9;
-        private static final int HEADER = 11;
-        private static final byte REPLY = (byte) 0x80;
+        private static final int ID_OFFSET = 4;
+        private static final int FLAGS_OFFSET = 8;
+        private static final int CODE_OFFSET = 9;
+        private static final int HEADER_SIZE = 11;
+        private static final byte REPLY_FLAG = (byte) 0x80;
 
         // The high byte is the command set, and the low byte is the command.
         private static final short RESUME = 0x0109;
@@ -48,10 +48,10 @@ final class JdwpConnection {
         private static final byte CLASS_EXCLUDE = 6;
 
         /// The offset of the number of modifiers in a request, after its kind and suspend policy.
-        private static final int MODIFIER_COUNT = HEADER + 2;
+        private static final int MODIFIER_COUNT_OFFSET = HEADER_SIZE + 2;
 
         /// The offset of the kind of the first event, after the suspend policy and the count.
-        private static final int EVENT_KIND = HEADER + 1 + Integer.BYTES;
+        private static final int EVENT_KIND_OFFSET = HEADER_SIZE + 1 + Integer.BYTES;
 
         static Packet resume(int id) {
             return new Packet(header(0, id, (byte) 0, RESUME));
@@ -71,20 +71,20 @@ final class JdwpConnection {
         }
 
         private static ByteBuffer header(int data, int id, byte flags, short code) {
-            int length = HEADER + data;
+            int length = HEADER_SIZE + data;
             return ByteBuffer.allocate(length).putInt(length).putInt(id).put(flags).putShort(code);
         }
 
         /// Makes a step request skip the classes that match a pattern. The filter comes first, so
         /// that a count does not include the skipped steps.
-        Packet skipping(String classPattern) {
+        Packet withClassExclusion(String classPattern) {
             var pattern = classPattern.getBytes(US_ASCII);
-            int modifiers = MODIFIER_COUNT + Integer.BYTES;
-            int data = bytes.capacity() - HEADER + 1 + Integer.BYTES + pattern.length;
+            int modifiers = MODIFIER_COUNT_OFFSET + Integer.BYTES;
+            int data = bytes.capacity() - HEADER_SIZE + 1 + Integer.BYTES + pattern.length;
             return new Packet(
-                    header(data, bytes.getInt(ID), (byte) 0, SET_EVENT_REQUEST)
-                            .put(bytes.slice(HEADER, 2))
-                            .putInt(bytes.getInt(MODIFIER_COUNT) + 1)
+                    header(data, bytes.getInt(ID_OFFSET), (byte) 0, SET_EVENT_REQUEST)
+                            .put(bytes.slice(HEADER_SIZE, 2))
+                            .putInt(bytes.getInt(MODIFIER_COUNT_OFFSET) + 1)
                             .put(CLASS_EXCLUDE)
                             .putInt(pattern.length)
                             .put(pattern)
@@ -93,41 +93,41 @@ final class JdwpConnection {
 
         /// An empty reply that reports success.
         Packet reply() {
-            return new Packet(header(0, bytes.getInt(ID), REPLY, (short) 0));
+            return new Packet(header(0, bytes.getInt(ID_OFFSET), REPLY_FLAG, (short) 0));
         }
 
         boolean isReply() {
-            return (bytes.get(FLAGS) & REPLY) != 0;
+            return (bytes.get(FLAGS_OFFSET) & REPLY_FLAG) != 0;
         }
 
         boolean isExit() {
-            return is(EXIT);
+            return isCommand(EXIT);
         }
 
         boolean isStepRequest() {
-            return is(SET_EVENT_REQUEST)
-                    && bytes.capacity() >= MODIFIER_COUNT + Integer.BYTES
-                    && bytes.get(HEADER) == SINGLE_STEP;
+            return isCommand(SET_EVENT_REQUEST)
+                    && bytes.capacity() >= MODIFIER_COUNT_OFFSET + Integer.BYTES
+                    && bytes.get(HEADER_SIZE) == SINGLE_STEP;
         }
 
         boolean isClassPrepareEvent() {
-            return is(EVENTS) && bytes.get(EVENT_KIND) == CLASS_PREPARE;
+            return isCommand(EVENTS) && bytes.get(EVENT_KIND_OFFSET) == CLASS_PREPARE;
         }
 
-        private boolean is(short command) {
-            return !isReply() && bytes.getShort(CODE) == command;
+        private boolean isCommand(short command) {
+            return !isReply() && bytes.getShort(CODE_OFFSET) == command;
         }
     }
 
     /// Makes the handshake in the role of the debugger.
-    void greet() throws IOException {
+    void initiateHandshake() throws IOException {
         socket.getOutputStream().write(HANDSHAKE);
         readHandshake();
     }
 
     /// Makes the handshake in the role of the JVM.
-    void answerGreeting() throws IOException {
-        socket.setSoTimeout(HANDSHAKE_MILLIS);
+    void acceptHandshake() throws IOException {
+        socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
         readHandshake();
         socket.setSoTimeout(0);
         socket.getOutputStream().write(HANDSHAKE);
@@ -141,7 +141,7 @@ final class JdwpConnection {
 
     Packet read() throws IOException {
         int length = in.readInt();
-        if (length < Packet.HEADER) {
+        if (length < Packet.HEADER_SIZE) {
             throw new ProtocolException("not a JDWP packet");
         }
         var rest = in.readNBytes(length - Integer.BYTES);

@@ -26,15 +26,15 @@ public record MachineInputs(String kernel, String processor, List<OpenedFile> fi
         }
         var files =
                 hosts.stream()
-                        .flatMap(it -> it.installed().opened().entrySet().stream())
+                        .flatMap(it -> it.installedFiles().openedPaths().entrySet().stream())
                         .map(it -> new OpenedFile(it.getKey(), it.getValue()))
                         .toList();
         var machine = RealMachine.current();
-        return Optional.of(new MachineInputs(machine.kernel(), machine.processor(), files));
+        return Optional.of(new MachineInputs(machine.kernel(), machine.guestProcessor(), files));
     }
 
     /// The same with more files.
-    MachineInputs and(List<OpenedFile> more) {
+    MachineInputs withAdditionalFiles(List<OpenedFile> more) {
         return new MachineInputs(
                 kernel, processor, Stream.concat(files.stream(), more.stream()).toList());
     }

@@ -19,17 +19,17 @@ import java.util.function.Consumer;
 /// garbage collection before it stops the run, so garbage alone never ends a run.
 public final class MemoryWatch implements Consumer<Trace.Entry> {
 
-    private static final int PERIOD = 1 << 12;
+    private static final int ENTRIES_PER_CHECK = 1 << 12;
     private static final double GIGABYTE = 1 << 30;
 
     /// The old-generation occupancy at which a collection is forced.
-    private static final double SUSPICIOUS = 0.8;
+    private static final double FORCE_GC_OCCUPANCY = 0.8;
 
     /// The highest occupancy allowed after that collection.
-    private static final double ALLOWED = 0.7;
+    private static final double MAX_OCCUPANCY = 0.7;
 
     /// The old generation, if the collector reports its usage.
-    private static final Optional<MemoryPoolMXBean> OLD =
+    private static final Optional<MemoryPoolMXBean> OLD_GENERATION =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getType() == MemoryType.HEAP)
                     .filter(MemoryPoolMXBean::isUsageThresholdSupported)
@@ -37,7 +37,7 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
                     .findFirst();
 
     private final Simulation simulation;
-    private boolean isShort;
+    private boolean isOutOfMemory;
 
     public MemoryWatch(Simulation simulation) {
         this.simulation = simulation;
@@ -46,22 +46,22 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
 
     @Override
     public void accept(Trace.Entry entry) {
-        if (entry.index() % PERIOD == 0 && isFull()) {
-            isShort = true;
+        if (entry.index() % ENTRIES_PER_CHECK == 0 && isFull()) {
+            isOutOfMemory = true;
             simulation.stop();
         }
     }
 
     /// Whether an `OutOfMemoryError` caused the failure. If so, records the shortage.
-    public boolean explains(SimulationException broken) {
+    public boolean recordIfOutOfMemory(SimulationException broken) {
         boolean explained = broken.getCause() instanceof OutOfMemoryError;
-        isShort |= explained;
+        isOutOfMemory |= explained;
         return explained;
     }
 
     /// The shortage, if the run ran out of memory.
-    public Optional<SimulationOutput.Shortage> exhausted() {
-        return isShort
+    public Optional<SimulationOutput.Shortage> shortage() {
+        return isOutOfMemory
                 ? Optional.of(
                         new SimulationOutput.Shortage(
                                 Runtime.getRuntime().maxMemory(), Optional.empty()))
@@ -90,20 +90,20 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
 
     /// Whether too little of the heap is left for a run to continue.
     static boolean isFull() {
-        return OLD.filter(MemoryWatch::isFull).isPresent();
+        return OLD_GENERATION.filter(MemoryWatch::isFull).isPresent();
     }
 
     /// Synchronized so that one collection serves all runs that find the heap full.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly") // else garbage would end a run
     private static synchronized boolean isFull(MemoryPoolMXBean old) {
-        if (share(old) < SUSPICIOUS) {
+        if (occupancy(old) < FORCE_GC_OCCUPANCY) {
             return false;
         }
         System.gc();
-        return share(old) > ALLOWED;
+        return occupancy(old) > MAX_OCCUPANCY;
     }
 
-    private static double share(MemoryPoolMXBean old) {
+    private static double occupancy(MemoryPoolMXBean old) {
         var usage = old.getUsage();
         return (double) usage.getUsed() / usage.getMax();
     }

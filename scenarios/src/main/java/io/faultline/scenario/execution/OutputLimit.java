@@ -21,13 +21,13 @@ public final class OutputLimit {
     private static final Bytes DEFAULT = new Bytes(256_000_000);
 
     /// About what a line's time, host and stream take in the merged log.
-    private static final int PER_LINE = 40;
+    private static final int LINE_OVERHEAD_BYTES = 40;
 
     private final Simulation simulation;
     private final Bytes limit;
     private final Map<String, Output> outputs = new TreeMap<>();
-    private long total;
-    private SimTime last;
+    private long totalBytes;
+    private SimTime lastOutputTime;
 
     private static final class Output {
         private long lines;
@@ -43,21 +43,21 @@ public final class OutputLimit {
 
     private void count(Trace.Entry entry) {
         if (entry.what() instanceof TextLine text) {
-            long bytes = text.line().length() + PER_LINE;
+            long bytes = text.line().length() + LINE_OVERHEAD_BYTES;
             var output = outputs.computeIfAbsent(entry.actor(), _ -> new Output());
             output.lines++;
             output.bytes += bytes;
-            total += bytes;
-            last = entry.time();
-            if (total > limit.count()) {
+            totalBytes += bytes;
+            lastOutputTime = entry.time();
+            if (totalBytes > limit.count()) {
                 simulation.stop();
             }
         }
     }
 
     /// If the limit was exceeded, a message with the host that printed most and the remedy.
-    Optional<String> exceeded() {
-        if (total <= limit.count()) {
+    Optional<String> exceededMessage() {
+        if (totalBytes <= limit.count()) {
             return Optional.empty();
         }
         var most =
@@ -67,7 +67,7 @@ public final class OutputLimit {
                 "the output limit of %s was reached at %s, after %s printed %s; lower its log level or raise limits.output"
                         .formatted(
                                 limit,
-                                last,
+                                lastOutputTime,
                                 most.getKey(),
                                 Quantity.count(most.getValue().lines, "line")));
     }

@@ -20,9 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 /// program is at fault. The trace after the error is discarded.
 final class ProgramMemory implements AutoCloseable {
 
-    private static final long PERIOD = 50_000_000;
+    private static final long POLL_INTERVAL_NANOS = 50_000_000;
     private static final int MEGABYTE = 1 << 20;
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
+    private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     private final Simulation simulation;
 
@@ -31,7 +31,7 @@ final class ProgramMemory implements AutoCloseable {
     private final SoftReference<byte[]> reserve = new SoftReference<>(new byte[MEGABYTE]);
 
     /// The size of the trace when memory was last known to be available.
-    private volatile int beforeFull;
+    private volatile int lastSafeTraceSize;
 
     private volatile boolean isFull;
     private volatile boolean isClosed;
@@ -51,49 +51,49 @@ final class ProgramMemory implements AutoCloseable {
             if (reserve.get() == null) {
                 isFull = true;
             } else {
-                beforeFull = observed;
+                lastSafeTraceSize = observed;
                 isFull = MemoryWatch.isFull();
             }
             if (isFull) {
                 simulation.interrupt();
                 return;
             }
-            LockSupport.parkNanos(PERIOD);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
     /// Returns the output, truncated to its trustworthy prefix if the run ran out of memory. In
     /// that case, this JVM must not be reused.
-    public SimulationOutput checked(SimulationOutput remains) {
+    public SimulationOutput truncateIfOutOfMemory(SimulationOutput remains) {
         boolean isExhausted = reserve.get() == null;
         if (isExhausted
                 || isFull && remains.outcome().ending() == Outcome.Ending.INTERRUPTED
                 || remains.memory().isPresent()) {
-            int trusted = isExhausted ? beforeFull : remains.trace().size();
-            return cut(remains, trusted, leak(remains.outcome().clock()));
+            int trusted = isExhausted ? lastSafeTraceSize : remains.trace().size();
+            return truncate(remains, trusted, describeLeak(remains.outcome().clock()));
         }
         return remains;
     }
 
-    private static String leak(SimTime now) {
-        return GuestJvm.dissect()
+    private static String describeLeak(SimTime now) {
+        return GuestJvm.findLargestRetainer()
                 .map(largest ->
                         "%s is out of memory at %s: it holds %s of the %s heap that all programs share; look for a leak"
                                 .formatted(
                                         largest.host(),
                                         now,
                                         megabytes(largest.bytes()),
-                                        megabytes(HEAP)))
+                                        megabytes(MAX_HEAP_BYTES)))
                 .orElse(
                         "the programs are out of memory at %s, but none holds much of the %s heap; look for a large allocation or for large files that are never fsynced"
-                                .formatted(now, megabytes(HEAP)));
+                                .formatted(now, megabytes(MAX_HEAP_BYTES)));
     }
 
     private static String megabytes(long bytes) {
         return Quantity.count(bytes / MEGABYTE) + " MB";
     }
 
-    private static SimulationOutput cut(SimulationOutput remains, int size, String cause) {
+    private static SimulationOutput truncate(SimulationOutput remains, int size, String cause) {
         var prefix = new Retelling();
         var end = SimTime.ZERO;
         for (int i = 0; i < size; i++) {
@@ -112,7 +112,7 @@ final class ProgramMemory implements AutoCloseable {
                 "outcome",
                 new Outcome(Outcome.Ending.STOPPED, end, remains.outcome().events()),
                 "memory",
-                Optional.of(new SimulationOutput.Shortage(HEAP, Optional.of(cause))));
+                Optional.of(new SimulationOutput.Shortage(MAX_HEAP_BYTES, Optional.of(cause))));
     }
 
     @Override

@@ -23,7 +23,7 @@ final class ProgramNames {
                                 hosts.stream().map(NodeId::new).map(world::node).toList(),
                                 world::plays));
         for (var host : programs.hosts()) {
-            programs.whole(host)
+            programs.resolvedSettings(host)
                     .forward()
                     .orElse(Map.of())
                     .forEach((port, target) ->

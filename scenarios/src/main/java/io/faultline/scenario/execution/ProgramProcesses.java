@@ -46,16 +46,16 @@ record ProgramProcesses(
         Map<String, SetupResult> setups) {
 
     /// Servers exit on some disk errors, and rely on their service manager to restart them.
-    private static final Duration SERVER_RESTART = Duration.ofSeconds(1);
+    private static final Duration SERVER_RESTART_DELAY = Duration.ofSeconds(1);
 
     /// Creates the root directory of each process.
-    List<Part> parts() {
+    List<Part> createProcesses() {
         var beginning =
                 programs.startDate()
                         .map(StartDateSetting::instant)
-                        .orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING));
+                        .orElse(Instant.EPOCH.plusNanos(Platform.DEFAULT_START_EPOCH_NANOS));
         var load =
-                programs.load(phases, seed)
+                programs.loadProfile(phases, seed)
                         .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
         var policies =
                 new HostPolicies(
@@ -67,28 +67,28 @@ record ProgramProcesses(
                                 .map(host ->
                                         nativeSpec(host)
                                                 .<Part>map(it -> it.named(host))
-                                                .orElseGet(() -> part(host, load))))
+                                                .orElseGet(() -> createProcess(host, load))))
                 .toList();
     }
 
     private HostPolicies.Policy policy(String host) {
-        var settings = programs.whole(host);
+        var settings = programs.resolvedSettings(host);
         return new HostPolicies.Policy(
-                settings.cpu().orElse(CpuSettings.FREE),
+                settings.cpu().orElse(CpuSettings.ZERO_COST),
                 ImageProgram.healthCheck(settings),
                 settings.dependsOn().orElse(List.of()).stream()
                         .flatMap(it ->
                                 programs.hosts(it.program()).stream()
                                         .map(other ->
                                                 new HostPolicies.Awaited(
-                                                        new NodeId(other), it.awaited())))
+                                                        new NodeId(other), it.awaitedCondition())))
                         .toList(),
                 settings.restartOn().orElse(RestartOn.EXIT));
     }
 
     /// Empty for a host that runs a Java program.
     static Optional<NativeLaunch> nativeLaunch(Programs programs, String host) {
-        var settings = programs.whole(host);
+        var settings = programs.resolvedSettings(host);
         if (settings.image().isPresent()) {
             return Optional.of(
                     new ImageProgram(settings)
@@ -102,7 +102,7 @@ record ProgramProcesses(
 
     /// Creates the host's root directory, unless it runs a Java program.
     Optional<NativeSpec> nativeSpec(String host) {
-        var settings = programs.whole(host);
+        var settings = programs.resolvedSettings(host);
         boolean isCommand = settings.isCommand();
         boolean isImage = settings.image().isPresent();
         var versions = new LinkedHashMap<String, NativeLaunch>();
@@ -124,11 +124,12 @@ record ProgramProcesses(
                                 new NodeId(host),
                                 launch,
                                 isImage
-                                        ? directories.makeEmpty(host)
+                                        ? directories.createEmptyRoot(host)
                                         : isCommand
-                                                ? directories.makeForCommand(host, settings.files())
-                                                : directories.make(host, settings.files()),
-                                starts(settings),
+                                                ? directories.createCommandRoot(
+                                                        host, settings.files())
+                                                : directories.createRoot(host, settings.files()),
+                                startDelay(settings),
                                 restartAfter(host),
                                 programs.stepTime(),
                                 programs.fileSystem().orElse(FileSystemModel.LINUX),
@@ -143,21 +144,21 @@ record ProgramProcesses(
         return new NodeId(replicas(host).getFirst());
     }
 
-    private Duration starts(ProgramSettings settings) {
+    private Duration startDelay(ProgramSettings settings) {
         return settings.starts().map(phases.warmup()::plus).orElse(Duration.ZERO);
     }
 
     private Optional<Duration> restartAfter(String host) {
-        return programs.whole(host)
+        return programs.resolvedSettings(host)
                 .restartAfter()
-                .or(() -> Optional.of(SERVER_RESTART).filter(_ -> programs.restarts(host)));
+                .or(() -> Optional.of(SERVER_RESTART_DELAY).filter(_ -> programs.restarts(host)));
     }
 
     private List<String> replicas(String host) {
         return programs.hosts(programs.programOn(host).orElseThrow());
     }
 
-    private Part part(String host, Optional<String> load) {
+    private Part createProcess(String host, Optional<String> load) {
         var settings = settings(host);
         var code = executable(host, settings);
         var versions = new LinkedHashMap<String, Executable>();
@@ -166,7 +167,7 @@ record ProgramProcesses(
         }
         var properties = new LinkedHashMap<>(code.launch().options().properties());
         settings.properties().forEach((key, value) -> properties.put(key, value.text()));
-        load.ifPresent(profile -> properties.put(VariedLoad.PROPERTY, profile));
+        load.ifPresent(profile -> properties.put(VariedLoad.PROFILE_PROPERTY, profile));
         return new ProcessSpec(
                         new NodeId(host),
                         code.classPath(),
@@ -174,8 +175,8 @@ record ProgramProcesses(
                         settings.arguments().stream().map(Literal::text).toList(),
                         properties,
                         programs.launch(host, settings).environment(),
-                        Optional.of(directories.make(host, settings.files())),
-                        starts(settings),
+                        Optional.of(directories.createRoot(host, settings.files())),
+                        startDelay(settings),
                         restartAfter(host),
                         isSubstitute(code) ? 0 : programs.preemptEvery().orElse(0),
                         programs.stepTime(),
@@ -184,11 +185,11 @@ record ProgramProcesses(
                         programs.fileSystem().orElse(FileSystemModel.LINUX),
                         Optional.of(Duration.ofNanos(phases.end().nanos())),
                         versions,
-                        before(host, settings))
+                        initSteps(host, settings))
                 .named(host);
     }
 
-    private InitSteps before(String host, ProgramSettings settings) {
+    private InitSteps initSteps(String host, ProgramSettings settings) {
         return settings.before()
                 .map(steps ->
                         new InitSteps(
@@ -205,16 +206,16 @@ record ProgramProcesses(
     }
 
     private ProgramSettings settings(String host) {
-        var settings = programs.whole(host);
+        var settings = programs.resolvedSettings(host);
 
         return settings.service().isPresent()
-                ? ServiceProgram.on(host, replicas(host), settings)
+                ? ServiceProgram.settingsForHost(host, replicas(host), settings)
                 : settings;
     }
 
     private Executable executable(String host, ProgramSettings settings) {
         return programs.launch(host, settings)
-                .executable(programs.sharedClassPath().places(settings));
+                .executable(programs.sharedClassPath().entriesFor(settings));
     }
 
     /// A race in one of Faultline's own substitutes would be a false alarm.

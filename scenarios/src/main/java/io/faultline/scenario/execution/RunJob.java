@@ -45,7 +45,7 @@ record RunJob(
         implements WorkerJob<SimulationOutput> {
 
     /// How long an aborted run waits for its instrumented classes to be saved.
-    private static final long SAVE_MILLIS = 30_000;
+    private static final long SAVE_TIMEOUT_MILLIS = 30_000;
 
     static RunJob of(Scenario scenario, Run.Options options) {
         var whole = scenario.withPrograms(it -> it.with(PreparedPrograms.of(it.code())));
@@ -66,12 +66,12 @@ record RunJob(
     }
 
     @Override
-    public boolean hasSpentJvm() {
-        return NativeCodeObserver.isJvmSpent();
+    public boolean requiresJvmReplacement() {
+        return NativeCodeObserver.shouldReplaceJvm();
     }
 
     /// The same run with every system call of native programs in its trace.
-    RunJob tracingCalls() {
+    RunJob withSyscallTracing() {
         return new RunJob(scenario, places, alteration, replay, agenda, true, steps);
     }
 
@@ -103,7 +103,7 @@ record RunJob(
 
     private static void awaitSave() {
         try {
-            TransformedClasses.saveAllInBackground().join(SAVE_MILLIS);
+            TransformedClasses.saveAllInBackground().join(SAVE_TIMEOUT_MILLIS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -149,7 +149,7 @@ record RunJob(
                         RecordCopier.in(
                                 output,
                                 "machine",
-                                output.machine().map(own -> own.and(it.opened()))))
+                                output.machine().map(own -> own.withAdditionalFiles(it.opened()))))
                 .orElse(output);
     }
 

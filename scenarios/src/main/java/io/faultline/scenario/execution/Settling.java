@@ -24,7 +24,7 @@ import java.util.function.Function;
 record Settling(Scenario scenario, Simulation simulation, World world) {
 
     /// The clients read this often in a verify phase.
-    private static final int READS = 4;
+    private static final int READS_PER_VERIFY_PHASE = 4;
 
     /// Runs until no write is missing or `clients.settleWithin` has passed.
     ///
@@ -34,16 +34,16 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
         var clients = scenario.clients().orElseThrow();
         if (!isComplete(verified)
                 || !checksLists() && !checksCopies()
-                || clients.longestSettling(true).isZero()) {
+                || clients.maxSettleTime(true).isZero()) {
             return verified;
         }
         var history = history();
         boolean isDeferred =
                 history.requests().defersWrites()
                         || FinalReads.in(history, clients).stream()
-                                .anyMatch(it -> !it.arrivals().isEmpty());
-        var deadline = verified.clock().plus(clients.longestSettling(isDeferred));
-        var period = scenario.phases().verify().dividedBy(READS);
+                                .anyMatch(it -> !it.lateArrivals().isEmpty());
+        var deadline = verified.clock().plus(clients.maxSettleTime(isDeferred));
+        var period = scenario.phases().verify().dividedBy(READS_PER_VERIFY_PHASE);
         var outcome = verified;
         while (isComplete(outcome)
                 && outcome.clock().isBefore(deadline)
@@ -58,7 +58,8 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
                                                             Collections.max(
                                                                     List.of(
                                                                             period,
-                                                                            Clients.STEP))))));
+                                                                            Clients
+                                                                                    .WARMUP_STEP))))));
             history = history();
         }
         return outcome;
@@ -92,7 +93,7 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
         if (reads.stream().anyMatch(FinalReads::hasLostStoredWrite)) {
             return false;
         }
-        return checksLists() && reads.stream().anyMatch(it -> !it.missing().isEmpty())
+        return checksLists() && reads.stream().anyMatch(it -> !it.missingWrites().isEmpty())
                 || checksCopies() && !HistoryCheck.CONVERGENCE.check(history).anomalies().isEmpty();
     }
 }

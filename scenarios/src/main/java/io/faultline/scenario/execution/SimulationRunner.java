@@ -30,7 +30,7 @@ public sealed interface SimulationRunner permits InProcessRunner, ForkedRunner {
 
     /// Announces that the next run is the first of many with the same programs. It changes only
     /// their speed.
-    void expectSeries();
+    void expectManyRuns();
 
     /// Returns the trace of a run up to and including the given time.
     Trace traceUntil(Scenario scenario, SimTime until);
@@ -45,7 +45,7 @@ public sealed interface SimulationRunner permits InProcessRunner, ForkedRunner {
 
     /// Returns the options for a rerun in a JVM that has run nothing else, or nothing if earlier
     /// runs cannot influence a run.
-    Optional<Run.Options> isolated(Run.Options options);
+    Optional<Run.Options> isolatedRerunOptions(Run.Options options);
 
     /// Returns the default limit of real time for one run of a search, or nothing if the event
     /// limit already bounds a run.

@@ -35,13 +35,14 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
         }
         var withSteps =
                 programs.programs().keySet().stream()
-                        .filter(it -> !programs.whole(it).before().orElse(List.of()).isEmpty())
+                        .filter(it ->
+                                !programs.resolvedSettings(it).before().orElse(List.of()).isEmpty())
                         .toList();
         if (withSteps.size() != 1) {
             return Optional.empty(); // The steps of several programs can race.
         }
         var hosts = programs.hosts(withSteps.getFirst());
-        var settings = programs.whole(withSteps.getFirst());
+        var settings = programs.resolvedSettings(withSteps.getFirst());
         var servers =
                 programs.programs().keySet().stream()
                         .filter(it -> isPlainPostgres(programs, it))
@@ -58,7 +59,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
     }
 
     private static boolean isPlainPostgres(Programs programs, String name) {
-        var settings = programs.whole(name);
+        var settings = programs.resolvedSettings(name);
         return settings.service().equals(Optional.of(ServiceKind.POSTGRES))
                 && programs.hosts(name).size() == 1
                 && settings.starts().isEmpty()
@@ -91,7 +92,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
     }
 
     /// Everything that the result depends on, except the contents of the files that the steps read.
-    String key() {
+    String cacheKey() {
         var parts =
                 new ArrayList<Object>(
                         List.of(
@@ -104,7 +105,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
         Stream.of(Supervisor.class, NativeSpec.class, StepPlan.class, Simulation.class)
                 .forEach(it -> parts.add(BundledClasses.location(it).flatMap(FileStamp::of)));
         for (var name : hosts()) {
-            var settings = programs.whole(name);
+            var settings = programs.resolvedSettings(name);
             var launch = ProgramProcesses.nativeLaunch(programs, name).orElseThrow();
             parts.addAll(
                     List.of(

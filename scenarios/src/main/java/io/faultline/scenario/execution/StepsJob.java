@@ -39,8 +39,8 @@ import java.util.stream.Stream;
 /// @param entry the empty directory of the cache entry
 record StepsJob(String scenario, List<String> places, String entry) implements WorkerJob<Boolean> {
 
-    private static final String KIND = "steps";
-    private static final int KEPT = 20;
+    private static final String CACHE_KIND = "steps";
+    private static final int MAX_CACHE_ENTRIES = 20;
 
     /// The cache entry for the steps of a scenario, which is built unless it is current.
     ///
@@ -53,10 +53,10 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
         }
         try {
             var entry =
-                    CacheEntry.of(KIND, plan.get().key())
+                    CacheEntry.of(CACHE_KIND, plan.get().cacheKey())
                             .get(
                                     directory -> {
-                                        CacheEntry.keepNewest(KIND, KEPT);
+                                        CacheEntry.keepNewest(CACHE_KIND, MAX_CACHE_ENTRIES);
                                         // It can hold the secrets of a project.
                                         Files.setPosixFilePermissions(
                                                 directory,
@@ -102,8 +102,8 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
             for (var host : NativeSpec.files(setup.world()).entrySet()) {
                 var name = host.getKey().name();
                 host.getValue()
-                        .installed()
-                        .resolved()
+                        .installedFiles()
+                        .resolvedPaths()
                         .forEach(it -> stamps.put(it, CachedSteps.stamp(it)));
                 if (isUsable) {
                     hosts.put(
@@ -138,7 +138,9 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                                 steps.getLast(),
                                 "before",
                                 steps.subList(0, steps.size() - 1));
-        var start = spec.startDate().orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING));
+        var start =
+                spec.startDate()
+                        .orElse(Instant.EPOCH.plusNanos(Platform.DEFAULT_START_EPOCH_NANOS));
         return RecordCopier.in(
                 spec,
                 "launch",

@@ -14,25 +14,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// native. They need no patched JDK, and starting a worker would cost as much as a short run.
 public final class WorkerBypass {
 
-    private static final AtomicBoolean IS_OPEN = new AtomicBoolean();
+    private static final AtomicBoolean IS_AVAILABLE = new AtomicBoolean();
 
     private WorkerBypass() {}
 
     /// Allows the next run to bypass the workers. The JVM must have no other purpose.
-    public static void open() {
-        IS_OPEN.set(true);
+    public static void allowNextRun() {
+        IS_AVAILABLE.set(true);
     }
 
     /// Whether this run, of native programs, is the one.
-    static boolean take(Scenario scenario, Run.Options options) {
-        return IS_OPEN.getAndSet(false)
+    static boolean tryClaim(Scenario scenario, Run.Options options) {
+        return IS_AVAILABLE.getAndSet(false)
                 && !options.isFresh()
                 && scenario.clients().isEmpty()
-                && isLikeWorker();
+                && matchesWorkerEnvironment();
     }
 
     /// A worker has its own locale and umask, so that the user's do not reach a guest.
-    private static boolean isLikeWorker() {
+    private static boolean matchesWorkerEnvironment() {
         try {
             return "UTF-8".equals(System.getProperty("sun.jnu.encoding"))
                     && Object.class

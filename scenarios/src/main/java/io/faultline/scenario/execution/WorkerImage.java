@@ -42,22 +42,27 @@ import java.util.stream.Stream;
 /// tell the two JDKs apart in more ways than one training run can check.
 public final class WorkerImage {
 
-    private static final String KIND = "worker";
+    private static final String CACHE_KIND = "worker";
 
     /// The options of a worker, one on each line.
-    private static final String OPTIONS = "options";
+    private static final String OPTIONS_FILE = "options";
 
-    private static final String CACHE = "worker.aot";
+    private static final String AOT_CACHE_FILE = "worker.aot";
 
     /// Written last. It has the stamps of the other files, which are too large to hash at each
     /// start.
-    private static final String READY = "ready";
+    private static final String READY_MARKER_FILE = "ready";
 
     private static final List<String> FILES =
-            List.of("bin/java", "lib/server/libjvm.so", "lib/modules", CACHE, OPTIONS);
+            List.of(
+                    "bin/java",
+                    "lib/server/libjvm.so",
+                    "lib/modules",
+                    AOT_CACHE_FILE,
+                    OPTIONS_FILE);
 
     /// After this time, a build that has not ended is tried again.
-    private static final Duration RETRY = Duration.ofDays(1);
+    private static final Duration BUILD_RETRY_DELAY = Duration.ofDays(1);
 
     private final Path directory;
 
@@ -66,7 +71,7 @@ public final class WorkerImage {
     }
 
     /// The image for this build; empty if Faultline does not run from its own jar.
-    public static Optional<WorkerImage> ours() {
+    public static Optional<WorkerImage> forCurrentBuild() {
         var jar = System.getProperty("java.class.path");
         if (jar.contains(File.pathSeparator) || !Files.isRegularFile(Path.of(jar))) {
             return Optional.empty();
@@ -87,14 +92,16 @@ public final class WorkerImage {
                         .map(it -> it.toAbsolutePath() + " " + FileStamp.of(it))
                         .toList();
         return Optional.of(
-                new WorkerImage(CacheEntry.of(KIND, key.toString()).directory().toAbsolutePath()));
+                new WorkerImage(
+                        CacheEntry.of(CACHE_KIND, key.toString()).directory().toAbsolutePath()));
     }
 
     /// How a worker starts from the image; empty unless that is ready and undamaged.
     Optional<JvmCommand> command() {
         try {
-            return Files.readString(directory.resolve(READY)).equals(stamps())
-                    ? Optional.of(withCache(Files.readAllLines(directory.resolve(OPTIONS))))
+            return Files.readString(directory.resolve(READY_MARKER_FILE)).equals(stamps())
+                    ? Optional.of(
+                            commandWithCache(Files.readAllLines(directory.resolve(OPTIONS_FILE))))
                     : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();
@@ -105,15 +112,16 @@ public final class WorkerImage {
         return FILES.stream().map(it -> FileStamp.of(directory.resolve(it))).toList().toString();
     }
 
-    private JvmCommand withoutCache(List<String> options) {
-        return new JvmCommand(directory.resolve("bin/java"), options).and(ForkedRunner.tuning());
+    private JvmCommand commandWithoutCache(List<String> options) {
+        return new JvmCommand(directory.resolve("bin/java"), options)
+                .withOptions(ForkedRunner.tuningOptions());
     }
 
-    private JvmCommand withCache(List<String> options) {
-        return withoutCache(options)
-                .and(
+    private JvmCommand commandWithCache(List<String> options) {
+        return commandWithoutCache(options)
+                .withOptions(
                         List.of(
-                                "-XX:AOTCache=" + directory.resolve(CACHE),
+                                "-XX:AOTCache=" + directory.resolve(AOT_CACHE_FILE),
                                 "-XX:-AOTReplayTraining",
                                 "-Xlog:cds*=off,aot*=off:stderr"));
     }
@@ -124,15 +132,15 @@ public final class WorkerImage {
     public boolean reserve() {
         if (!ForkedRunner.hasRunNativePrograms()
                 || command().isPresent()
-                || !LinkedJdk.isPossible()) {
+                || !LinkedJdk.isJlinkAvailable()) {
             return false;
         }
         try {
-            if (Files.exists(directory.resolve(READY))
+            if (Files.exists(directory.resolve(READY_MARKER_FILE))
                     || Files.exists(directory)
                             && Files.getLastModifiedTime(directory)
                                     .toInstant()
-                                    .plus(RETRY)
+                                    .plus(BUILD_RETRY_DELAY)
                                     .isBefore(Instant.now())) {
                 CacheEntry.delete(directory);
             }
@@ -161,35 +169,41 @@ public final class WorkerImage {
     /// @param training its run decides which classes are archived
     /// @throws IOException if the image does not work
     public void build(Scenario training) throws IOException {
-        CacheEntry.keepNewest(KIND, 2);
+        CacheEntry.keepNewest(CACHE_KIND, 2);
         var jdk = PatchedJdk.key();
-        var patch = ForkedRunner.patch(jdk);
+        var patch = ForkedRunner.patchDirectory(jdk);
         WorkerJvmPool.runOnce(
                 JvmCommand.UNPATCHED, new LinkJob(patch.toString(), directory.toString()), _ -> {});
         var options = new ArrayList<>(LinkedJdk.options(patch, directory));
         options.add(TransformedClassFiles.option(jdk));
-        Files.write(directory.resolve(OPTIONS), options);
+        Files.write(directory.resolve(OPTIONS_FILE), options);
 
         var job = RunJob.of(training.drawn(), new Run.Options("", ""));
-        var expected = fingerprint(JvmCommand.of(ForkedRunner.options("Linux")), job);
+        var expected = fingerprint(JvmCommand.of(ForkedRunner.jvmOptions("Linux")), job);
         var recording = directory.resolve("training");
         var configuration = "-XX:AOTConfiguration=" + recording;
         WorkerJvmPool.runToExit(
-                withoutCache(options).and(List.of("-XX:AOTMode=record", configuration)), job);
-        dump(withCache(options).and(List.of("-XX:AOTMode=create", configuration)));
+                commandWithoutCache(options)
+                        .withOptions(List.of("-XX:AOTMode=record", configuration)),
+                job);
+        dumpAotCache(
+                commandWithCache(options)
+                        .withOptions(List.of("-XX:AOTMode=create", configuration)));
         Files.delete(recording);
-        if (!expected.equals(fingerprint(withCache(options).and(List.of("-XX:AOTMode=on")), job))) {
+        if (!expected.equals(
+                fingerprint(
+                        commandWithCache(options).withOptions(List.of("-XX:AOTMode=on")), job))) {
             throw new IOException("a run in the linked JDK differs from one in the patched JDK");
         }
-        Files.writeString(directory.resolve(READY), stamps());
+        Files.writeString(directory.resolve(READY_MARKER_FILE), stamps());
     }
 
     private static String fingerprint(JvmCommand command, RunJob job) {
         return WorkerJvmPool.runOnce(command, job, _ -> {}).fingerprint();
     }
 
-    private static void dump(JvmCommand command) throws IOException {
-        var process = new ProcessBuilder(command.words()).redirectErrorStream(true).start();
+    private static void dumpAotCache(JvmCommand command) throws IOException {
+        var process = new ProcessBuilder(command.commandLine()).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException("the JVM cannot archive its classes: " + output);

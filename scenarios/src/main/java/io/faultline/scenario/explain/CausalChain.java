@@ -86,7 +86,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         /// It in a sentence.
         String sentence() {
             if (entry.what() instanceof ProgramObserved seen) {
-                return ProgramCauses.sentence(entry.actor(), seen);
+                return ProgramCauses.describe(entry.actor(), seen);
             }
             return wording.or(() -> ObservationText.of(entry.what()))
                     .orElseGet(() ->
@@ -99,7 +99,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                         partition + " rejects an operation";
                                 case OperationLost(var partition) ->
                                         partition + " loses an operation";
-                                case OfPart part -> TimeoutCauses.sentence(part);
+                                case OfPart part -> TimeoutCauses.describe(part);
                                 default -> entry.what().toString();
                             });
         }
@@ -111,7 +111,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
 
         /// What kind of step it is: steps of the same kind are alike.
         String kind() {
-            var what = Aside.open(entry.what());
+            var what = Aside.unwrap(entry.what());
             return Kind.name(what)
                     + (what instanceof StatusChanged change ? " " + change.to() : "");
         }
@@ -148,15 +148,20 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                     known.filter(_ -> steps.isEmpty())
                             .orElseGet(() -> before(effect, trace, patience, silence));
             if (steps.isEmpty() || isWorthASentence(effect)) {
-                steps.add(new Step(effect, from.link(), from.why(), Kills.sentence(effect, trace)));
+                steps.add(
+                        new Step(
+                                effect,
+                                from.link(),
+                                from.explanation(),
+                                Kills.sentence(effect, trace)));
             } else if (from.link() != Link.CAUSE) {
                 // The link belongs to the step that is kept.
                 steps.set(
                         steps.size() - 1,
-                        new Step(steps.getLast().entry(), from.link(), from.why()));
+                        new Step(steps.getLast().entry(), from.link(), from.explanation()));
             }
             entry = from.entry();
-            ground = from.ground();
+            ground = from.permanentCondition();
         }
         return new CausalChain(steps.reversed(), ground);
     }
@@ -182,7 +187,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     private static Reason before(
             Trace.Entry effect, Trace trace, Duration patience, Optional<SilenceAnalysis> silence) {
         return switch (effect.what()) {
-            case FaultInjected _ -> Reason.noted(Optional.empty());
+            case FaultInjected _ -> Reason.recordedInTrace(Optional.empty());
             case StatusChanged change
                     when change.to() == PartitionStatus.FAILED && isOfTime(change.reason()) ->
                     declared(change.partition(), effect, trace);
@@ -193,7 +198,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             case StatusChanged change
                     when change.reason() == StatusReason.FALSE_ALARM
                             || change.reason() == StatusReason.HEARD ->
-                    Reason.noted(doubt(change.partition(), effect, trace));
+                    Reason.recordedInTrace(doubt(change.partition(), effect, trace));
             case RoundBroken(_, var missing) when !missing.isEmpty() ->
                     silence(missing.getFirst(), effect, trace, patience, silence);
             case RoundWentOn(_, var missing) when !missing.isEmpty() ->
@@ -202,12 +207,12 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             case OperationCompleted(var partition, _) -> {
                 var touch = touch(partition, effect, trace, patience);
                 yield touch.isPresent()
-                        ? Reason.noted(touch)
-                        : TimeoutCauses.repeated(partition, effect, trace)
-                                .orElse(Reason.noted(Optional.empty()));
+                        ? Reason.recordedInTrace(touch)
+                        : TimeoutCauses.explainByRetries(partition, effect, trace)
+                                .orElse(Reason.recordedInTrace(Optional.empty()));
             }
             case OperationLost(var partition) ->
-                    Reason.noted(
+                    Reason.recordedInTrace(
                             last(
                                     trace,
                                     effect.index(),
@@ -215,12 +220,14 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                             what instanceof PartitionDown(var down, _)
                                                     && down.equals(partition)));
             case OperationRejected(var partition)
-                    when TimeoutCauses.stop(partition, effect, trace).isPresent() ->
-                    Reason.noted(TimeoutCauses.stop(partition, effect, trace));
+                    when TimeoutCauses.selfStopEntry(partition, effect, trace).isPresent() ->
+                    Reason.recordedInTrace(TimeoutCauses.selfStopEntry(partition, effect, trace));
             case OperationRejected _, Quiesced _ ->
-                    Reason.noted(last(trace, effect.index(), what -> what instanceof Paused));
+                    Reason.recordedInTrace(
+                            last(trace, effect.index(), what -> what instanceof Paused));
             case OfPart part ->
-                    TimeoutCauses.of(part, effect, trace).orElseGet(() -> noted(effect, trace));
+                    TimeoutCauses.inferCause(part, effect, trace)
+                            .orElseGet(() -> noted(effect, trace));
             default -> noted(effect, trace);
         };
     }
@@ -228,7 +235,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     private static Reason noted(Trace.Entry effect, Trace trace) {
         var cause = cause(effect, trace);
         return cause.entry().isEmpty() && isAboutFailures(effect)
-                ? Reason.noted(failure(effect, trace))
+                ? Reason.recordedInTrace(failure(effect, trace))
                 : cause;
     }
 
@@ -263,7 +270,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
         var takeover = takeover(partition, failure, trace);
         return takeover.isEmpty()
                         || takeover.equals(suspicion.flatMap(it -> takeover(partition, it, trace)))
-                ? Reason.noted(suspicion)
+                ? Reason.recordedInTrace(suspicion)
                 : Reason.of(takeover.get(), Link.SILENCE, Reason.NOTHING_HEARD);
     }
 
@@ -271,7 +278,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     private static Optional<Trace.Entry> takeover(
             PartitionId partition, Trace.Entry at, Trace trace) {
         var course = new Course(trace);
-        var whereabouts = course.whereabouts();
+        var whereabouts = course.placements();
         course.readUntil(at.index());
         return whereabouts.takeover(partition);
     }
@@ -299,13 +306,13 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     }
 
     private static Reason cause(Trace.Entry effect, Trace trace) {
-        return Reason.noted(
+        return Reason.recordedInTrace(
                 Optional.of(effect)
                         .filter(entry -> entry.cause() != Trace.NO_CAUSE)
                         .map(entry -> trace.get(entry.cause()))
                         .filter(entry ->
                                 !(entry.what() instanceof PartitionPlaced
-                                        || Aside.open(entry.what()) instanceof HandlerPlaced)));
+                                        || Aside.unwrap(entry.what()) instanceof HandlerPlaced)));
     }
 
     /// A report comes of a round that broke, of a script, or of an answer that did not come.
@@ -348,14 +355,14 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             return Reason.of(out, Link.SILENCE, Reason.NOTHING_HEARD);
         }
         var reason =
-                silence.map(known -> known.of(partition, effect))
-                        .orElse(Reason.unknown(Reason.THOUGH_UP));
+                silence.map(known -> known.explainSilence(partition, effect))
+                        .orElse(Reason.unknown(Reason.NOTHING_HEARD_THOUGH_UP));
         return reason.isKnown()
                 ? reason
                 : new Reason(
                         touch(partition, effect, trace, patience),
                         Link.DELAY,
-                        reason.why(),
+                        reason.explanation(),
                         Optional.empty());
     }
 

@@ -152,7 +152,8 @@ final class Counterfactuals {
         /// Whether it does harm: a fault, or an action that plays one.
         boolean isHarm() {
             return what == What.FAULT
-                    || entry.what() instanceof ActionTaken action && LastFault.isPlayed(action);
+                    || entry.what() instanceof ActionTaken action
+                            && LastFault.imitatesFault(action);
         }
 
         /// A fault that strikes again concerns those, too, whom it strikes then.

@@ -20,56 +20,57 @@ import java.util.stream.IntStream;
 /// already recorded messages, its trace is used directly.
 ///
 /// @param run the original trace
-/// @param closer the trace with all messages
-/// @param counterparts for each original entry, its index in `closer`
-record DetailedRerun(Trace run, Trace closer, int[] counterparts) {
+/// @param detailedTrace the trace with all messages
+/// @param detailedIndices for each original entry, its index in `detailedTrace`
+record DetailedRerun(Trace run, Trace detailedTrace, int[] detailedIndices) {
 
     /// @param until the time at which the rerun may stop
-    static DetailedRerun at(Scenario scenario, Original original, SimTime until) {
+    static DetailedRerun rerunUntil(Scenario scenario, Original original, SimTime until) {
         if (scenario.observe().messages()) {
             var all = IntStream.range(0, original.trace().size()).toArray();
             return new DetailedRerun(original.trace(), original.trace(), all);
         }
-        var closer = again(scenario, original, until);
+        var closer = rerunWithMessages(scenario, original, until);
         var counterparts =
                 IntStream.range(0, closer.size())
-                        .filter(i -> !isOfMessage(closer.get(i).what()))
+                        .filter(i -> !isMessageEvent(closer.get(i).what()))
                         .toArray();
         return new DetailedRerun(original.trace(), closer, counterparts);
     }
 
-    private static Trace again(Scenario scenario, Original original, SimTime until) {
+    private static Trace rerunWithMessages(Scenario scenario, Original original, SimTime until) {
         var end = original.run().result().outcome().clock();
         return SimulationRunner.of(scenario)
-                .traceUntil(observing(scenario.drawn()), until.isBefore(end) ? until : end);
+                .traceUntil(
+                        withMessageRecording(scenario.drawn()), until.isBefore(end) ? until : end);
     }
 
-    private static boolean isOfMessage(Object what) {
+    private static boolean isMessageEvent(Object what) {
         return what instanceof MessageDelivered || what instanceof MessageDropped;
     }
 
-    private static Scenario observing(Scenario scenario) {
+    private static Scenario withMessageRecording(Scenario scenario) {
         return RecordCopier.in(
                 scenario, "observe", RecordCopier.in(scenario.observe(), "messages", true));
     }
 
     /// The causal chain that leads to an entry of the original trace.
-    CausalChain chain(int index, SilenceAnalysis.Terms terms) {
-        var told = Authority.behind(closer.get(counterparts[index]), closer);
+    CausalChain causalChain(int index, SilenceAnalysis.Terms terms) {
+        var told = Authority.behind(detailedTrace.get(detailedIndices[index]), detailedTrace);
         var silence = Optional.of(new SilenceAnalysis(told, terms));
-        var chain = CausalChain.to(counterparts[index], told, terms.patience(), silence);
+        var chain = CausalChain.to(detailedIndices[index], told, terms.failureTimeout(), silence);
         return new CausalChain(
                 chain.steps().stream()
                         .map(step ->
                                 new CausalChain.Step(
-                                        run.get(place(step.entry().index())),
+                                        run.get(originalIndex(step.entry().index())),
                                         step.link(),
                                         step.why()))
                         .toList(),
                 chain.ground());
     }
 
-    private int place(int counterpart) {
-        return Arrays.binarySearch(counterparts, counterpart);
+    private int originalIndex(int counterpart) {
+        return Arrays.binarySearch(detailedIndices, counterpart);
     }
 }

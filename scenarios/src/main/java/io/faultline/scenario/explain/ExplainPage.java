@@ -142,19 +142,19 @@ public record ExplainPage(ExplainReport report) {
         numbers.forEach(
                 (name, value) -> html.write("<div><dt>%s</dt><dd>%s</dd></div>", name, value));
         html.raw("</dl>\n");
-        var table = html.table("numbers", consequences.alignments()).text("Without");
-        table.numbers("Identical until", "Same observations", "Same use of random numbers");
-        table.rows(of -> {
+        var table = html.table("numbers", consequences.alignments()).textColumns("Without");
+        table.numberColumns("Identical until", "Same observations", "Same use of random numbers");
+        table.writeRows(of -> {
             var alignment = of.alignment();
             html.write("<td>fault %s</td>", of.fault());
-            html.number(
+            html.numberCell(
                     "Identical until",
                     alignment
                             .diverged()
                             .map(time -> Quantity.inMilliseconds(time.toString()))
                             .orElse("the end"));
-            html.number("Same observations", Quantity.share(alignment.score()));
-            html.number(
+            html.numberCell("Same observations", Quantity.share(alignment.score()));
+            html.numberCell(
                     "Same use of random numbers", alignment.alike() + " of " + alignment.streams());
         });
         html.raw("</div>\n");

@@ -298,7 +298,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
                 .with("chain", explanation.chain().map(ExplainReport::steps))
                 .with("counterfactual", explanation.consequences().map(ExplainReport::json))
                 .with("noReturn", explanation.noReturn().map(this::json))
-                .text();
+                .toIndentedJson();
     }
 
     private static List<JsonObject> steps(CausalChain chain) {

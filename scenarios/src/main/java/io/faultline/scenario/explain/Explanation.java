@@ -50,12 +50,12 @@ public record Explanation(
         var trace = original.trace();
         var loss =
                 ProgramCauses.of(trace.get(index), trace, original.run().result().clientHistory());
-        var chain = CausalChain.to(index, loss, trace, terms.patience(), Optional.empty());
+        var chain = CausalChain.to(index, loss, trace, terms.failureTimeout(), Optional.empty());
         if (!chain.isDoubtful()) {
             return chain;
         }
-        var until = original.trace().get(index).time().plus(terms.patience());
-        return DetailedRerun.at(scenario, original, until).chain(index, terms);
+        var until = original.trace().get(index).time().plus(terms.failureTimeout());
+        return DetailedRerun.rerunUntil(scenario, original, until).causalChain(index, terms);
     }
 
     /// It with what caused what.

@@ -34,22 +34,22 @@ import java.util.Set;
 /// impact is declared by the fault's kind, or else inferred from the trace.
 final class FaultOccurrences {
 
-    private final List<Blow> all = new ArrayList<>();
+    private final List<Blow> injections = new ArrayList<>();
 
     /// One injection of a fault.
     static final class Blow {
         private final FaultInjected fault;
         private final Trace.Entry begin;
-        private final Optional<Set<ImpactCategory>> said;
-        private final Set<ImpactCategory> seen = EnumSet.noneOf(ImpactCategory.class);
-        private final Set<PartitionId> cutOff = new HashSet<>(); // looked up, never iterated
-        private int effect = Integer.MAX_VALUE;
+        private final Optional<Set<ImpactCategory>> declaredImpacts;
+        private final Set<ImpactCategory> observedImpacts = EnumSet.noneOf(ImpactCategory.class);
+        private final Set<PartitionId> cutOffShards = new HashSet<>(); // looked up, never iterated
+        private int effectIndex = Integer.MAX_VALUE;
         private Optional<Trace.Entry> end = Optional.empty();
 
         private Blow(FaultInjected fault, Trace.Entry begin) {
             this.fault = fault;
             this.begin = begin;
-            this.said = ImpactCategory.of(fault);
+            this.declaredImpacts = ImpactCategory.of(fault);
         }
 
         /// The entry in which the fault was injected.
@@ -63,28 +63,28 @@ final class FaultOccurrences {
         }
 
         /// Whether the fault has an impact, as declared by its kind or else as observed.
-        boolean does(ImpactCategory impact) {
-            return said.orElse(seen).contains(impact);
+        boolean hasImpact(ImpactCategory impact) {
+            return declaredImpacts.orElse(observedImpacts).contains(impact);
         }
 
         /// Whether the fault has the impact, or nothing is known about its impact.
-        boolean mayDo(ImpactCategory impact) {
-            return does(impact) || said.isEmpty() && seen.isEmpty();
+        boolean mayHaveImpact(ImpactCategory impact) {
+            return hasImpact(impact) || declaredImpacts.isEmpty() && observedImpacts.isEmpty();
         }
 
         /// Whether the fault took effect before entry `until`, and lasted beyond entry `since`.
-        boolean isOnBetween(int since, int until) {
-            return effect < until && end.map(entry -> entry.index() > since).orElse(true);
+        boolean isActiveBetween(int since, int until) {
+            return effectIndex < until && end.map(entry -> entry.index() > since).orElse(true);
         }
 
         /// Whether the fault targets any of the shards. A fault without targets may affect all.
-        boolean concerns(Collection<PartitionId> partitions) {
+        boolean targetsAnyOf(Collection<PartitionId> partitions) {
             return fault.targets().isEmpty() || !Collections.disjoint(fault.targets(), partitions);
         }
 
         /// Ends the fault when the last shard that it cut off is back, even without a heal event.
-        private void isBack(PartitionId partition, Trace.Entry entry) {
-            if (cutOff.remove(partition) && cutOff.isEmpty() && end.isEmpty()) {
+        private void onShardBack(PartitionId partition, Trace.Entry entry) {
+            if (cutOffShards.remove(partition) && cutOffShards.isEmpty() && end.isEmpty()) {
                 end = Optional.of(entry);
             }
         }
@@ -100,57 +100,58 @@ final class FaultOccurrences {
         course.on(FaultInjected.class)
                 .then((at, it) -> {
                     var blow = new Blow(it, at);
-                    strikes.all.addFirst(blow);
+                    strikes.injections.addFirst(blow);
                     open.put(InjectionId.of(it), blow);
                 });
         course.on(FaultTookEffect.class)
-                .then((at, it) -> open.get(InjectionId.of(it)).effect = at.index());
+                .then((at, it) -> open.get(InjectionId.of(it)).effectIndex = at.index());
         course.on(FaultHealed.class)
                 .then((at, it) -> open.get(InjectionId.of(it)).end = Optional.of(at));
         course.on(MessageDropped.class)
                 .then((at, it) -> {
                     if (it.cause() != DropCause.RECEIVER_DOWN) {
-                        loser(trace, at, open)
-                                .ifPresent(blow -> blow.seen.add(ImpactCategory.LOSS));
+                        causeOfLoss(trace, at, open)
+                                .ifPresent(blow -> blow.observedImpacts.add(ImpactCategory.LOSS));
                     }
                 });
         course.on(HandlersParted.class)
                 .then((at, _) ->
-                        culprit(trace, at, open)
-                                .ifPresent(blow -> blow.seen.add(ImpactCategory.LOSS)));
+                        causeOfOutage(trace, at, open)
+                                .ifPresent(blow -> blow.observedImpacts.add(ImpactCategory.LOSS)));
         course.on(PartitionDown.class)
                 .then((at, it) ->
-                        culprit(trace, at, open)
+                        causeOfOutage(trace, at, open)
                                 .ifPresent(blow -> {
                                     boolean isCut = it.cause() == DownCause.CUT_OFF;
-                                    blow.seen.add(
+                                    blow.observedImpacts.add(
                                             isCut ? ImpactCategory.LOSS : ImpactCategory.CRASH);
                                     if (isCut) {
                                         blow.end = Optional.empty();
-                                        blow.cutOff.add(it.partition());
+                                        blow.cutOffShards.add(it.partition());
                                     }
                                 }));
         course.on(PartitionUp.class)
-                .then((at, it) -> strikes.all.forEach(blow -> blow.isBack(it.partition(), at)));
+                .then((at, it) ->
+                        strikes.injections.forEach(blow -> blow.onShardBack(it.partition(), at)));
         course.read();
         return strikes;
     }
 
     /// The fault that took effect, or began, in the very event that lost a message.
-    private static Optional<Blow> loser(
+    private static Optional<Blow> causeOfLoss(
             Trace trace, Trace.Entry lost, Map<InjectionId, Blow> strikes) {
         return lost.cause() == Trace.NO_CAUSE || !trace.get(lost.cause()).time().equals(lost.time())
                 ? Optional.empty()
-                : strike(trace.get(lost.cause()).what(), strikes);
+                : injectionOf(trace.get(lost.cause()).what(), strikes);
     }
 
     /// The fault that took a shard down or separated handlers; empty if a recovery or an operator
     /// action did.
-    private static Optional<Blow> culprit(
+    private static Optional<Blow> causeOfOutage(
             Trace trace, Trace.Entry entry, Map<InjectionId, Blow> strikes) {
         for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
             at = trace.get(at.cause());
-            var strike = strike(at.what(), strikes);
+            var strike = injectionOf(at.what(), strikes);
             if (strike.isPresent()
                     || at.what() instanceof PhaseEntered
                     || at.what() instanceof ActionTaken) {
@@ -160,7 +161,7 @@ final class FaultOccurrences {
         return Optional.empty();
     }
 
-    private static Optional<Blow> strike(Observation what, Map<InjectionId, Blow> strikes) {
+    private static Optional<Blow> injectionOf(Observation what, Map<InjectionId, Blow> strikes) {
         return switch (what) {
             case FaultInjected fault -> Optional.of(strikes.get(InjectionId.of(fault)));
             case FaultTookEffect fault -> Optional.of(strikes.get(InjectionId.of(fault)));
@@ -169,6 +170,6 @@ final class FaultOccurrences {
     }
 
     List<Blow> latestFirst() {
-        return Collections.unmodifiableList(all);
+        return Collections.unmodifiableList(injections);
     }
 }

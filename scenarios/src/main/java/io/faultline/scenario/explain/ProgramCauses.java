@@ -17,7 +17,7 @@ import java.util.Optional;
 final class ProgramCauses {
 
     /// The most characters of a line that are shown.
-    private static final int SHOWN = 100;
+    private static final int MAX_LINE_LENGTH = 100;
 
     private ProgramCauses() {}
 
@@ -26,7 +26,7 @@ final class ProgramCauses {
         if (!(effect.what() instanceof Printed)) {
             return Optional.empty();
         }
-        var lost = Durability.firstLost(history, effect.index());
+        var lost = Durability.firstLostAcknowledgement(history, effect.index());
         for (int i = lost.orElse(effect.index()); i < effect.index(); i++) {
             if (trace.get(i).what() instanceof FaultInjected) {
                 var why =
@@ -40,10 +40,12 @@ final class ProgramCauses {
     }
 
     /// Describes an observation of a program, prefixed with the program's name.
-    static String sentence(String program, ProgramObserved what) {
+    static String describe(String program, ProgramObserved what) {
         var said = Narration.of(what).map(Narration::text).orElseGet(what::toString);
         return program
                 + (what instanceof Printed ? ": " : " ")
-                + (said.length() > SHOWN ? said.substring(0, SHOWN) + "…" : said);
+                + (said.length() > MAX_LINE_LENGTH
+                        ? said.substring(0, MAX_LINE_LENGTH) + "…"
+                        : said);
     }
 }

@@ -39,7 +39,7 @@ public record ProgramExplanation(
 
     /// The explanation that a `result.json` stores; empty if there is no such file, or if it has no
     /// evidence for a violation.
-    public static Optional<ProgramExplanation> storedIn(Path file) throws IOException {
+    public static Optional<ProgramExplanation> readFrom(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -85,7 +85,7 @@ public record ProgramExplanation(
                 .with("finding", evidence.getFirst().finding())
                 .with("replay", replay)
                 .with("evidence", evidence)
-                .text();
+                .toIndentedJson();
     }
 
     /// @param replay the command that reproduces the run

@@ -54,22 +54,26 @@ import java.util.stream.Stream;
 final class SilenceAnalysis {
 
     /// A message loss less probable than this is attributed to a fault, if one could cause it.
-    private static final double RARE = 0.001;
+    private static final double RARE_LOSS_PROBABILITY = 0.001;
 
     private final Trace trace;
     private final Terms terms;
-    private final FaultOccurrences strikes;
-    private final Map<PartitionId, NodeId> places = new HashMap<>(); // looked up, never iterated
-    private final Map<String, NodeId> handlers = new HashMap<>(); // looked up, never iterated
+    private final FaultOccurrences injections;
+    private final Map<PartitionId, NodeId> nodeByShard =
+            new HashMap<>(); // looked up, never iterated
+    private final Map<String, NodeId> nodeByHandler = new HashMap<>(); // looked up, never iterated
 
     /// The failure detector's timing and the network's loss rate without faults.
     ///
-    /// @param patience the time until a silent shard is declared failed
-    /// @param period the heartbeat interval
-    /// @param suspicious the time until a silent shard is suspected, if known
-    /// @param loss the fraction of messages that the network loses
+    /// @param failureTimeout the time until a silent shard is declared failed
+    /// @param heartbeatInterval the heartbeat interval
+    /// @param suspicionTimeout the time until a silent shard is suspected, if known
+    /// @param lossRate the fraction of messages that the network loses
     record Terms(
-            Duration patience, Duration period, Optional<Duration> suspicious, Probability loss) {
+            Duration failureTimeout,
+            Duration heartbeatInterval,
+            Optional<Duration> suspicionTimeout,
+            Probability lossRate) {
 
         static Terms of(Scenario scenario) {
             var detector = scenario.protocol().detector();
@@ -87,28 +91,32 @@ final class SilenceAnalysis {
     /// An inferred cause.
     ///
     /// @param entry the causing trace entry; empty if the cause is unknown or a permanent condition
-    /// @param why a clause to follow `since`; empty if the trace records the cause
-    /// @param ground the permanent condition that is the cause, such as a lossy network
-    record Reason(Optional<Trace.Entry> entry, Link link, String why, Optional<String> ground) {
+    /// @param explanation a clause to follow `since`; empty if the trace records the cause
+    /// @param permanentCondition the permanent condition that is the cause, such as a lossy network
+    record Reason(
+            Optional<Trace.Entry> entry,
+            Link link,
+            String explanation,
+            Optional<String> permanentCondition) {
 
         static final String NOTHING_HEARD = "it is silent";
-        static final String THOUGH_UP = NOTHING_HEARD + ", although it is up";
+        static final String NOTHING_HEARD_THOUGH_UP = NOTHING_HEARD + ", although it is up";
 
         static Reason of(Trace.Entry entry, Link link, String why) {
             return new Reason(Optional.of(entry), link, why, Optional.empty());
         }
 
         /// The cause that the trace records, if any.
-        static Reason noted(Optional<Trace.Entry> entry) {
+        static Reason recordedInTrace(Optional<Trace.Entry> entry) {
             return new Reason(entry, Link.CAUSE, "", Optional.empty());
         }
 
         boolean isKnown() {
-            return entry.isPresent() || ground.isPresent();
+            return entry.isPresent() || permanentCondition.isPresent();
         }
 
         /// A permanent condition as the cause.
-        static Reason always(String why, String ground) {
+        static Reason permanent(String why, String ground) {
             return new Reason(Optional.empty(), Link.DELAY, why, Optional.of(ground));
         }
 
@@ -120,39 +128,43 @@ final class SilenceAnalysis {
 
     /// A listener's wait for a message from a shard.
     ///
-    /// @param mouth the shard's node
-    /// @param ear the listener's node
-    /// @param asks the kind of request that the missing message responds to, if any
-    /// @param tells the kind of the missing message
-    /// @param name the name of the missing message in explanations
-    /// @param until when the listener timed out
+    /// @param senderNode the shard's node
+    /// @param listenerNode the listener's node
+    /// @param requestKind the kind of request that the missing message responds to, if any
+    /// @param awaitedKind the kind of the missing message
+    /// @param messageName the name of the missing message in explanations
+    /// @param timedOutAt when the listener timed out
     private record Wait(
             PartitionId partition,
-            NodeId mouth,
-            NodeId ear,
-            Optional<MessageKind> asks,
-            MessageKind tells,
-            String name,
-            SimTime until) {
+            NodeId senderNode,
+            NodeId listenerNode,
+            Optional<MessageKind> requestKind,
+            MessageKind awaitedKind,
+            String messageName,
+            SimTime timedOutAt) {
 
-        String name(String fate) {
-            return name + (tells == MessageKind.HEARTBEAT ? " are " : " is ") + fate;
+        String messageName(String fate) {
+            return messageName + (awaitedKind == MessageKind.HEARTBEAT ? " are " : " is ") + fate;
         }
 
         String listener() {
-            return ear.equals(Topology.COORDINATOR) ? "the coordinator" : "node " + ear;
+            return listenerNode.equals(Topology.COORDINATOR)
+                    ? "the coordinator"
+                    : "node " + listenerNode;
         }
 
-        boolean isTold(MessageKind kind, NodeId from, NodeId to) {
-            return kind == tells && from.equals(mouth) && to.equals(ear);
+        boolean isAwaitedMessage(MessageKind kind, NodeId from, NodeId to) {
+            return kind == awaitedKind && from.equals(senderNode) && to.equals(listenerNode);
         }
 
         boolean isAsked(MessageKind kind, NodeId from, NodeId to) {
-            return asks.filter(kind::equals).isPresent() && from.equals(ear) && to.equals(mouth);
+            return requestKind.filter(kind::equals).isPresent()
+                    && from.equals(listenerNode)
+                    && to.equals(senderNode);
         }
 
         boolean includes(MessageKind kind, NodeId from, NodeId to) {
-            return isTold(kind, from, to) || isAsked(kind, from, to);
+            return isAwaitedMessage(kind, from, to) || isAsked(kind, from, to);
         }
     }
 
@@ -160,12 +172,12 @@ final class SilenceAnalysis {
     SilenceAnalysis(Trace trace, Terms terms) {
         this.trace = trace;
         this.terms = terms;
-        this.strikes = FaultOccurrences.in(trace);
+        this.injections = FaultOccurrences.in(trace);
         for (var entry : trace) {
             if (entry.what() instanceof PartitionPlaced placed) {
-                places.put(placed.partition(), placed.node());
-            } else if (Aside.open(entry.what()) instanceof HandlerPlaced(var handler, var node)) {
-                handlers.put(handler, node);
+                nodeByShard.put(placed.partition(), placed.node());
+            } else if (Aside.unwrap(entry.what()) instanceof HandlerPlaced(var handler, var node)) {
+                nodeByHandler.put(handler, node);
             } else {
                 break;
             }
@@ -173,22 +185,26 @@ final class SilenceAnalysis {
     }
 
     /// Explains the silence of a shard that led to a trace entry.
-    Reason of(PartitionId partition, Trace.Entry effect) {
+    Reason explainSilence(PartitionId partition, Trace.Entry effect) {
         var wait = waitFor(partition, effect);
-        int since = lastHeard(wait, effect);
-        var silent = wait.until().since(trace.get(since).time());
-        if (wait.tells() == MessageKind.HEARTBEAT
-                && silent.compareTo(terms.suspicious().orElse(terms.period())) <= 0) {
-            return misjudged(wait, since, effect);
+        int since = lastHeardIndex(wait, effect);
+        var silent = wait.timedOutAt().since(trace.get(since).time());
+        if (wait.awaitedKind() == MessageKind.HEARTBEAT
+                && silent.compareTo(terms.suspicionTimeout().orElse(terms.heartbeatInterval()))
+                        <= 0) {
+            return explainClockError(wait, since, effect);
         }
         var outage = outage(partition, since, effect);
         if (outage.isPresent()
-                && outage.get().within(trace.get(since).time()).multipliedBy(2).compareTo(silent)
+                && outage.get()
+                                .durationAfter(trace.get(since).time())
+                                .multipliedBy(2)
+                                .compareTo(silent)
                         >= 0) {
             return outage.get().reason(Link.SILENCE, "it");
         }
         var later = nextToArrive(wait, since);
-        var deafness = deafness(wait, since, effect);
+        var deafness = listenerOutage(wait, since, effect);
         if (deafness.isPresent() && later.isPresent()) {
             return deafness.get().reason(Link.DELAY, wait.listener());
         }
@@ -196,18 +212,18 @@ final class SilenceAnalysis {
         if (!lost.isEmpty()) {
             return lost(wait, lost, effect);
         }
-        if (later.isPresent() && isSlow(wait, since, later.get())) {
-            return late(wait, later.get(), since, effect);
+        if (later.isPresent() && isSlowInTransit(wait, since, later.get())) {
+            return explainLateMessage(wait, later.get(), since, effect);
         }
         return outage.map(those -> those.reason(Link.SILENCE, "it"))
-                .or(() -> held(wait, since, effect))
-                .orElseGet(() -> Reason.unknown(Reason.THOUGH_UP));
+                .or(() -> explainMissingMessage(wait, since, effect))
+                .orElseGet(() -> Reason.unknown(Reason.NOTHING_HEARD_THOUGH_UP));
     }
 
     // The wait that timed out.
 
     private Wait waitFor(PartitionId partition, Trace.Entry effect) {
-        var mouth = places.get(partition);
+        var mouth = nodeByShard.get(partition);
         return switch (effect.what()) {
             case RoundBroken _, RoundWentOn _ ->
                     new Wait(
@@ -227,24 +243,24 @@ final class SilenceAnalysis {
                         Optional.of(MessageKind.GHOST_SYNC),
                         MessageKind.GHOST_ACK,
                         "its response",
-                        before(effect, complaint));
+                        timeOfTimeout(effect, complaint));
             }
-            case StatusChanged _ when handlers.containsKey(effect.actor()) ->
-                    heartbeats(partition, handlers.get(effect.actor()), effect.time());
+            case StatusChanged _ when nodeByHandler.containsKey(effect.actor()) ->
+                    heartbeatWait(partition, nodeByHandler.get(effect.actor()), effect.time());
             default -> {
                 var complaint = complaint(effect, MessageKind.TESTIMONY);
-                yield heartbeats(
+                yield heartbeatWait(
                         partition,
                         complaint.map(MessageDelivered::from).orElse(Topology.COORDINATOR),
-                        before(effect, complaint));
+                        timeOfTimeout(effect, complaint));
             }
         };
     }
 
-    private Wait heartbeats(PartitionId partition, NodeId ear, SimTime until) {
+    private Wait heartbeatWait(PartitionId partition, NodeId ear, SimTime until) {
         return new Wait(
                 partition,
-                places.get(partition),
+                nodeByShard.get(partition),
                 ear,
                 Optional.empty(),
                 MessageKind.HEARTBEAT,
@@ -261,16 +277,17 @@ final class SilenceAnalysis {
                 : Optional.empty();
     }
 
-    private static SimTime before(Trace.Entry effect, Optional<MessageDelivered> complaint) {
+    private static SimTime timeOfTimeout(Trace.Entry effect, Optional<MessageDelivered> complaint) {
         long travelled = complaint.map(message -> message.delay().toNanos()).orElse(0L);
         return new SimTime(effect.time().nanos() - travelled);
     }
 
     /// The index of the entry from which the silence was measured. A message that arrived at the
     /// instant of the timeout came after it, or the timeout would not have fired.
-    private int lastHeard(Wait wait, Trace.Entry effect) {
+    private int lastHeardIndex(Wait wait, Trace.Entry effect) {
         for (int i = effect.index() - 1; i > 0; i--) {
-            if (trace.get(i).time().isBefore(wait.until()) && isHeard(trace.get(i).what(), wait)) {
+            if (trace.get(i).time().isBefore(wait.timedOutAt())
+                    && isHeard(trace.get(i).what(), wait)) {
                 return i;
             }
         }
@@ -279,9 +296,10 @@ final class SilenceAnalysis {
 
     private static boolean isHeard(Object what, Wait wait) {
         return switch (what) {
-            case MessageDelivered told -> wait.isTold(told.message(), told.from(), told.to());
-            case RoundOpened _ -> wait.tells() == MessageKind.BARRIER_ARRIVE;
-            case NodeRestarted(var node, _) -> node.equals(wait.ear());
+            case MessageDelivered told ->
+                    wait.isAwaitedMessage(told.message(), told.from(), told.to());
+            case RoundOpened _ -> wait.awaitedKind() == MessageKind.BARRIER_ARRIVE;
+            case NodeRestarted(var node, _) -> node.equals(wait.listenerNode());
             case StatusChanged change ->
                     change.partition().equals(wait.partition())
                             && change.to() == PartitionStatus.HEALTHY
@@ -291,7 +309,7 @@ final class SilenceAnalysis {
         };
     }
 
-    private Optional<Trace.Entry> last(int before, Predicate<Object> wanted) {
+    private Optional<Trace.Entry> lastMatchingEntry(int before, Predicate<Object> wanted) {
         for (int i = before - 1; i >= 0; i--) {
             if (wanted.test(trace.get(i).what())) {
                 return Optional.of(trace.get(i));
@@ -305,7 +323,7 @@ final class SilenceAnalysis {
     /// A period in which a node was down.
     private record Outage(Trace.Entry from, Trace.Entry to) {
         /// The length of the outage after an instant.
-        Duration within(SimTime since) {
+        Duration durationAfter(SimTime since) {
             return to.time().since(from.time().isAfter(since) ? from.time() : since);
         }
 
@@ -333,27 +351,28 @@ final class SilenceAnalysis {
     }
 
     /// The listener's latest outage that ended after the shard was last heard.
-    private Optional<Outage> deafness(Wait wait, int since, Trace.Entry effect) {
+    private Optional<Outage> listenerOutage(Wait wait, int since, Trace.Entry effect) {
         return outage(
                 since,
                 effect,
                 what ->
-                        what instanceof NodeResumed(var node) && node.equals(wait.ear())
+                        what instanceof NodeResumed(var node) && node.equals(wait.listenerNode())
                                 || what instanceof NodeRestarted(var up, _)
-                                        && up.equals(wait.ear()),
+                                        && up.equals(wait.listenerNode()),
                 what ->
-                        what instanceof NodePaused(var node) && node.equals(wait.ear())
+                        what instanceof NodePaused(var node) && node.equals(wait.listenerNode())
                                 || what instanceof NodeCrashed(var crashed)
-                                        && crashed.equals(wait.ear())
+                                        && crashed.equals(wait.listenerNode())
                                 || what instanceof NodeStopped(var stopped)
-                                        && stopped.equals(wait.ear()));
+                                        && stopped.equals(wait.listenerNode()));
     }
 
     private Optional<Outage> outage(
             int since, Trace.Entry effect, Predicate<Object> end, Predicate<Object> begin) {
-        return last(effect.index(), end)
+        return lastMatchingEntry(effect.index(), end)
                 .filter(up -> up.index() >= since)
-                .flatMap(up -> last(up.index(), begin).map(down -> new Outage(down, up)));
+                .flatMap(up ->
+                        lastMatchingEntry(up.index(), begin).map(down -> new Outage(down, up)));
     }
 
     // Lost and delayed messages.
@@ -375,10 +394,10 @@ final class SilenceAnalysis {
 
     /// Whether a message sent at this time would have prevented the timeout, given no delay.
     private boolean isEarlyEnough(SimTime sent, Wait wait) {
-        return !sent.isAfter(wait.until())
-                && (wait.tells() != MessageKind.HEARTBEAT
-                        || terms.suspicious()
-                                .map(most -> wait.until().since(sent).compareTo(most) <= 0)
+        return !sent.isAfter(wait.timedOutAt())
+                && (wait.awaitedKind() != MessageKind.HEARTBEAT
+                        || terms.suspicionTimeout()
+                                .map(most -> wait.timedOutAt().since(sent).compareTo(most) <= 0)
                                 .orElse(true));
     }
 
@@ -386,100 +405,103 @@ final class SilenceAnalysis {
     private Optional<Trace.Entry> nextToArrive(Wait wait, int since) {
         for (int i = since + 1; i < trace.size(); i++) {
             var entry = trace.get(i);
-            if (!entry.time().isBefore(wait.until())
+            if (!entry.time().isBefore(wait.timedOutAt())
                     && entry.what() instanceof MessageDelivered told
                     && wait.includes(told.message(), told.from(), told.to())) {
-                return Optional.of(entry).filter(late -> !sent(late).isAfter(wait.until()));
+                return Optional.of(entry)
+                        .filter(late -> !sendTime(late).isAfter(wait.timedOutAt()));
             }
         }
         return Optional.empty();
     }
 
-    private static SimTime sent(Trace.Entry entry) {
+    private static SimTime sendTime(Trace.Entry entry) {
         var delay = ((MessageDelivered) entry.what()).delay();
         return new SimTime(entry.time().nanos() - delay.toNanos());
     }
 
     /// Whether transit, as opposed to late sending, accounts for at least half of the delay.
-    private boolean isSlow(Wait wait, int since, Trace.Entry later) {
-        long begun = due(wait, since, later);
-        long travelled = wait.until().nanos() - Math.max(begun, sent(later).nanos());
+    private boolean isSlowInTransit(Wait wait, int since, Trace.Entry later) {
+        long begun = dueNanos(wait, since, later);
+        long travelled = wait.timedOutAt().nanos() - Math.max(begun, sendTime(later).nanos());
         var told = (MessageDelivered) later.what();
-        if (wait.isTold(told.message(), told.from(), told.to())) {
+        if (wait.isAwaitedMessage(told.message(), told.from(), told.to())) {
             travelled +=
-                    last(later.index(), what -> isQuestion(what, wait))
+                    lastMatchingEntry(later.index(), what -> isRequest(what, wait))
                             .filter(entry -> entry.index() > since)
                             .map(entry -> ((MessageDelivered) entry.what()).delay().toNanos())
                             .orElse(0L);
         }
-        return 2 * travelled >= wait.until().nanos() - begun;
+        return 2 * travelled >= wait.timedOutAt().nanos() - begun;
     }
 
-    private static boolean isQuestion(Object what, Wait wait) {
+    private static boolean isRequest(Object what, Wait wait) {
         return what instanceof MessageDelivered asked
                 && wait.isAsked(asked.message(), asked.from(), asked.to());
     }
 
     /// The time at which a message became due, or was requested.
-    private long due(Wait wait, int since, Trace.Entry later) {
+    private long dueNanos(Wait wait, int since, Trace.Entry later) {
         var last = trace.get(since);
-        if (wait.tells() != MessageKind.HEARTBEAT) {
-            return last(later.index() + 1, what -> isQuestion(what, wait))
-                    .map(entry -> sent(entry).nanos())
+        if (wait.awaitedKind() != MessageKind.HEARTBEAT) {
+            return lastMatchingEntry(later.index() + 1, what -> isRequest(what, wait))
+                    .map(entry -> sendTime(entry).nanos())
                     .filter(asked -> asked >= last.time().nanos())
                     .orElse(last.time().nanos());
         }
-        long sent = last.what() instanceof MessageDelivered ? sent(last).nanos() : 0;
-        return Math.max(sent, last.time().nanos() - terms.period().toNanos())
-                + terms.period().toNanos();
+        long sent = last.what() instanceof MessageDelivered ? sendTime(last).nanos() : 0;
+        return Math.max(sent, last.time().nanos() - terms.heartbeatInterval().toNanos())
+                + terms.heartbeatInterval().toNanos();
     }
 
     // Attribution to faults.
 
     private Reason lost(Wait wait, List<Trace.Entry> lost, Trace.Entry effect) {
-        double share = terms.loss().value();
+        double share = terms.lossRate().value();
         boolean isByNetwork =
                 share > 0
                         && lost.stream()
                                 .map(entry -> ((MessageDropped) entry.what()).cause())
                                 .allMatch(DropCause.LOSS::equals);
-        boolean isChance = isByNetwork && Math.pow(share, lost.size()) >= RARE;
-        var on = on(lost.getFirst().index(), effect);
-        return sure(on, ImpactCategory.LOSS, wait)
-                .or(() -> unsure(on, ImpactCategory.LOSS, wait).filter(_ -> !isChance))
+        boolean isChance = isByNetwork && Math.pow(share, lost.size()) >= RARE_LOSS_PROBABILITY;
+        var on = activeFaults(lost.getFirst().index(), effect);
+        return firstFaultWithImpact(on, ImpactCategory.LOSS, wait)
+                .or(() ->
+                        firstFaultOfUnknownImpact(on, ImpactCategory.LOSS, wait)
+                                .filter(_ -> !isChance))
                 .or(() ->
                         on.stream()
-                                .filter(strike -> strike.mayDo(ImpactCategory.LOSS))
+                                .filter(strike -> strike.mayHaveImpact(ImpactCategory.LOSS))
                                 .findFirst()
                                 .filter(_ -> !isByNetwork))
-                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.name("lost")))
+                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.messageName("lost")))
                 .orElseGet(() ->
                         isByNetwork
-                                ? Reason.always(
-                                        wait.name("lost"),
+                                ? Reason.permanent(
+                                        wait.messageName("lost"),
                                         "the network loses %s of all messages"
                                                 .formatted(Quantity.share(share)))
-                                : Reason.unknown(wait.name("lost")));
+                                : Reason.unknown(wait.messageName("lost")));
     }
 
-    private Reason late(Wait wait, Trace.Entry later, int since, Trace.Entry effect) {
+    private Reason explainLateMessage(Wait wait, Trace.Entry later, int since, Trace.Entry effect) {
         var took = ((MessageDelivered) later.what()).delay();
-        var on = on(since, effect);
-        return sure(on, ImpactCategory.DELAY, wait)
+        var on = activeFaults(since, effect);
+        return firstFaultWithImpact(on, ImpactCategory.DELAY, wait)
                 .or(() ->
-                        unsure(on, ImpactCategory.DELAY, wait)
+                        firstFaultOfUnknownImpact(on, ImpactCategory.DELAY, wait)
                                 .filter(strike -> !wasSlowBefore(strike, took)))
-                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.name("late")))
+                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.messageName("late")))
                 .orElseGet(() ->
-                        Reason.always(
-                                wait.name("late"),
+                        Reason.permanent(
+                                wait.messageName("late"),
                                 "the network is slow: a message took "
                                         + Quantity.time(took.toNanos())));
     }
 
     /// Whether some message took about as long before a fault began.
     private boolean wasSlowBefore(Blow strike, Duration took) {
-        return last(
+        return lastMatchingEntry(
                         strike.begin().index(),
                         what ->
                                 what instanceof MessageDelivered before
@@ -490,34 +512,39 @@ final class SilenceAnalysis {
     /// Explains a silence with no visible message: messages are delayed beyond the end of the
     /// trace, or the shard or its clock is slow. The slowing fault may have healed, since its
     /// backlog keeps the shard late until it is heard on time again.
-    private Optional<Reason> held(Wait wait, int since, Trace.Entry effect) {
-        return sure(on(since, effect), ImpactCategory.DELAY, wait)
-                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.name("late")))
+    private Optional<Reason> explainMissingMessage(Wait wait, int since, Trace.Entry effect) {
+        return firstFaultWithImpact(activeFaults(since, effect), ImpactCategory.DELAY, wait)
+                .map(strike -> Reason.of(strike.begin(), Link.SILENCE, wait.messageName("late")))
                 .or(() ->
-                        on(lastInTime(wait, since), effect).stream()
-                                .filter(strike -> strike.concerns(List.of(wait.partition())))
+                        activeFaults(lastOnTimeIndex(wait, since), effect).stream()
+                                .filter(strike -> strike.targetsAnyOf(List.of(wait.partition())))
                                 .filter(strike ->
-                                        strike.mayDo(ImpactCategory.SLOWNESS)
-                                                || strike.does(ImpactCategory.CLOCK_RATE))
+                                        strike.mayHaveImpact(ImpactCategory.SLOWNESS)
+                                                || strike.hasImpact(ImpactCategory.CLOCK_RATE))
                                 .findFirst()
                                 .map(strike ->
-                                        Reason.of(strike.begin(), Link.DELAY, slowness(strike))));
+                                        Reason.of(
+                                                strike.begin(),
+                                                Link.DELAY,
+                                                describeSlowness(strike))));
     }
 
-    private static String slowness(Blow strike) {
-        if (strike.does(ImpactCategory.CLOCK_RATE)) {
+    private static String describeSlowness(Blow strike) {
+        if (strike.hasImpact(ImpactCategory.CLOCK_RATE)) {
             return "its clock runs slow";
         }
-        return strike.does(ImpactCategory.SLOWNESS) ? "it is slow" : Reason.THOUGH_UP;
+        return strike.hasImpact(ImpactCategory.SLOWNESS)
+                ? "it is slow"
+                : Reason.NOTHING_HEARD_THOUGH_UP;
     }
 
     /// The index of the last entry, up to `since`, in which the shard was heard on time.
-    private int lastInTime(Wait wait, int since) {
+    private int lastOnTimeIndex(Wait wait, int since) {
         int later = since;
-        for (int i = since - 1; i > 0 && wait.tells() == MessageKind.HEARTBEAT; i--) {
+        for (int i = since - 1; i > 0 && wait.awaitedKind() == MessageKind.HEARTBEAT; i--) {
             if (isHeard(trace.get(i).what(), wait)) {
                 var apart = trace.get(later).time().since(trace.get(i).time());
-                if (isAboutAPeriod(apart)) {
+                if (isRoughlyOnePeriod(apart)) {
                     return later;
                 }
                 later = i;
@@ -527,65 +554,68 @@ final class SilenceAnalysis {
     }
 
     /// Delayed heartbeats arrive in a batch, much less than a period apart.
-    private boolean isAboutAPeriod(Duration apart) {
+    private boolean isRoughlyOnePeriod(Duration apart) {
         var twice = apart.multipliedBy(2);
-        return twice.compareTo(terms.period()) >= 0
-                && twice.compareTo(terms.period().multipliedBy(3)) <= 0;
+        return twice.compareTo(terms.heartbeatInterval()) >= 0
+                && twice.compareTo(terms.heartbeatInterval().multipliedBy(3)) <= 0;
     }
 
     /// Explains a timeout although messages arrived as usual: the listener measured time wrongly.
-    private Reason misjudged(Wait wait, int since, Trace.Entry effect) {
+    private Reason explainClockError(Wait wait, int since, Trace.Entry effect) {
         var though = ", although heartbeats from " + wait.partition() + " arrive";
         var clock = "the clock of " + wait.listener();
-        for (var strike : strikes.latestFirst()) {
+        for (var strike : injections.latestFirst()) {
             var jump =
                     Stream.concat(strike.end().stream(), Stream.of(strike.begin()))
                             .filter(entry -> entry.index() > since)
                             .filter(entry -> entry.index() < effect.index())
                             .findFirst();
-            if (strike.does(ImpactCategory.CLOCK_STEP) && jump.isPresent()) {
+            if (strike.hasImpact(ImpactCategory.CLOCK_STEP) && jump.isPresent()) {
                 return Reason.of(jump.get(), Link.DELAY, clock + " jumped" + though);
             }
         }
-        var on = on(since, effect);
+        var on = activeFaults(since, effect);
         var wrong = wait.listener() + " measures the silence incorrectly" + though;
         return on.stream()
-                .filter(strike -> strike.does(ImpactCategory.CLOCK_RATE))
+                .filter(strike -> strike.hasImpact(ImpactCategory.CLOCK_RATE))
                 .findFirst()
                 .map(strike -> Reason.of(strike.begin(), Link.DELAY, clock + " runs fast" + though))
                 .or(() ->
-                        unsure(on, ImpactCategory.CLOCK_STEP, wait)
+                        firstFaultOfUnknownImpact(on, ImpactCategory.CLOCK_STEP, wait)
                                 .map(strike -> Reason.of(strike.begin(), Link.DELAY, wrong)))
                 .orElse(Reason.unknown(wrong));
     }
 
     /// The faults in effect at some point between two entries, the latest first.
-    private List<Blow> on(int since, Trace.Entry effect) {
-        return strikes.latestFirst().stream()
-                .filter(strike -> strike.isOnBetween(since, effect.index()))
+    private List<Blow> activeFaults(int since, Trace.Entry effect) {
+        return injections.latestFirst().stream()
+                .filter(strike -> strike.isActiveBetween(since, effect.index()))
                 .toList();
     }
 
     /// The first fault that is known to have the impact, and that targets the shard or listener.
-    private Optional<Blow> sure(List<Blow> on, ImpactCategory impact, Wait wait) {
+    private Optional<Blow> firstFaultWithImpact(List<Blow> on, ImpactCategory impact, Wait wait) {
         return on.stream()
-                .filter(strike -> strike.does(impact) && strike.concerns(bothEnds(wait)))
+                .filter(strike ->
+                        strike.hasImpact(impact) && strike.targetsAnyOf(shardsAtBothEnds(wait)))
                 .findFirst();
     }
 
     /// The first fault with an unknown impact that targets the shard or listener.
-    private Optional<Blow> unsure(List<Blow> on, ImpactCategory impact, Wait wait) {
+    private Optional<Blow> firstFaultOfUnknownImpact(
+            List<Blow> on, ImpactCategory impact, Wait wait) {
         return on.stream()
-                .filter(strike -> strike.mayDo(impact) && !strike.does(impact))
-                .filter(strike -> strike.concerns(bothEnds(wait)))
+                .filter(strike -> strike.mayHaveImpact(impact) && !strike.hasImpact(impact))
+                .filter(strike -> strike.targetsAnyOf(shardsAtBothEnds(wait)))
                 .findFirst();
     }
 
-    private List<PartitionId> bothEnds(Wait wait) {
+    private List<PartitionId> shardsAtBothEnds(Wait wait) {
         return Stream.concat(
                         Stream.of(wait.partition()),
-                        places.keySet().stream()
-                                .filter(partition -> places.get(partition).equals(wait.ear())))
+                        nodeByShard.keySet().stream()
+                                .filter(partition ->
+                                        nodeByShard.get(partition).equals(wait.listenerNode())))
                 .toList();
     }
 }

@@ -52,7 +52,9 @@ public record Subject(CheckId check, String finding, SimTime since, OptionalInt 
         var pointed =
                 isBreach(judgement) ? breach(judgement, scenario, trace) : judgement.witness();
         var witness =
-                pointed.isPresent() ? pointed : WitnessSelector.of(judgement, scenario, trace);
+                pointed.isPresent()
+                        ? pointed
+                        : WitnessSelector.selectWitness(judgement, scenario, trace);
         var since =
                 witness.isPresent()
                         ? trace.get(witness.getAsInt()).time()

@@ -39,11 +39,11 @@ final class TimeoutCauses {
     private TimeoutCauses() {}
 
     /// The inferred cause of an event; empty if the cause recorded in the trace is sufficient.
-    static Optional<Reason> of(OfPart what, Trace.Entry effect, Trace trace) {
+    static Optional<Reason> inferCause(OfPart what, Trace.Entry effect, Trace trace) {
         return switch (what) {
-            case VoteAsked asked -> candidacy(asked, effect, trace);
+            case VoteAsked asked -> explainCandidacy(asked, effect, trace);
             case ElectionFailed(var node, var term, _, _) ->
-                    last(
+                    lastMatchingEntry(
                                     trace,
                                     effect,
                                     before ->
@@ -51,40 +51,46 @@ final class TimeoutCauses {
                                                     && asked.node().equals(node)
                                                     && asked.term() == term
                                                     && !asked.trial())
-                            .map(entry -> Reason.noted(Optional.of(entry)));
-            case LeaseExpired(var node, _) -> silence(node, "it is not renewed", effect, trace);
+                            .map(entry -> Reason.recordedInTrace(Optional.of(entry)));
+            case LeaseExpired(var node, _) ->
+                    explainSilence(node, "it is not renewed", effect, trace);
             case LeaderSteppedDown(var node, _, var cause) ->
                     switch (cause) {
                         case NO_MAJORITY, LEASE_OVER ->
-                                silence(node, "it hears from too few members", effect, trace);
+                                explainSilence(
+                                        node, "it hears from too few members", effect, trace);
                         case LATER_TERM, DECLARED_FAILED, ANOTHER_LEADS, DISK_ERROR ->
                                 Optional.empty();
                     };
             case SelfStopped(var node, var cause, _)
                     when cause == SelfStopCause.NO_QUORUM || cause == SelfStopCause.LEASE_OVER ->
-                    silence(node, "it hears from too few members", effect, trace);
+                    explainSilence(node, "it hears from too few members", effect, trace);
             case MemberAccused(_, var member) ->
-                    silence(member, member + " does not respond", effect, trace);
-            case RequestRepeated(var partition, _, _) -> trouble(partition, effect, trace);
+                    explainSilence(member, member + " does not respond", effect, trace);
+            case RequestRepeated(var partition, _, _) ->
+                    explainUnresponsiveness(partition, effect, trace);
             case RequestFailed(var partition, _, _, _, var cause)
                     when cause == FailureCause.CIRCUIT_OPEN ->
-                    opening(partition, effect, trace);
+                    explainByOpenBreaker(partition, effect, trace);
             case BreakerChanged(var partition, _, _, var to) ->
                     to == BreakerState.OPEN
-                            ? repetition(partition, effect, trace)
-                            : opening(partition, effect, trace);
-            case RequestFailed failed -> repetition(failed.partition(), effect, trace);
-            case RequestAnswered answered -> repetition(answered.partition(), effect, trace);
-            case AnswerUnwanted unwanted -> repetition(unwanted.partition(), effect, trace);
-            case RequestShed shed -> repetition(shed.partition(), effect, trace);
+                            ? explainRequestResult(partition, effect, trace)
+                            : explainByOpenBreaker(partition, effect, trace);
+            case RequestFailed failed -> explainRequestResult(failed.partition(), effect, trace);
+            case RequestAnswered answered ->
+                    explainRequestResult(answered.partition(), effect, trace);
+            case AnswerUnwanted unwanted ->
+                    explainRequestResult(unwanted.partition(), effect, trace);
+            case RequestShed shed -> explainRequestResult(shed.partition(), effect, trace);
             default -> Optional.empty();
         };
     }
 
     /// A member asks for votes because it lost the previous election, or its leader is silent.
-    private static Optional<Reason> candidacy(VoteAsked asked, Trace.Entry effect, Trace trace) {
+    private static Optional<Reason> explainCandidacy(
+            VoteAsked asked, Trace.Entry effect, Trace trace) {
         var before =
-                last(
+                lastMatchingEntry(
                         trace,
                         effect,
                         what ->
@@ -96,28 +102,30 @@ final class TimeoutCauses {
                                                 && elected.node().equals(asked.node()));
         if (before.isPresent() && before.get().what() instanceof LeaderFollowed followed) {
             var why = "leader " + followed.leader() + " is silent";
-            return silence(followed.leader(), why, effect, trace);
+            return explainSilence(followed.leader(), why, effect, trace);
         }
         return before.filter(entry -> entry.what() instanceof ElectionFailed)
-                .map(lost -> Reason.noted(Optional.of(lost)));
+                .map(lost -> Reason.recordedInTrace(Optional.of(lost)));
     }
 
     /// Attributes a node's silence to its ongoing outage, or else to the latest fault.
-    private static Optional<Reason> silence(
+    private static Optional<Reason> explainSilence(
             NodeId node, String why, Trace.Entry effect, Trace trace) {
-        return outage(node, effect, trace)
-                .or(() -> last(trace, effect, what -> what instanceof FaultInjected))
+        return ongoingOutageStart(node, effect, trace)
+                .or(() -> lastMatchingEntry(trace, effect, what -> what instanceof FaultInjected))
                 .map(entry -> Reason.of(entry, Link.SILENCE, why));
     }
 
     /// The start of a node's ongoing outage.
-    private static Optional<Trace.Entry> outage(NodeId node, Trace.Entry effect, Trace trace) {
-        return partitionOn(node, trace).flatMap(partition -> outage(partition, effect, trace));
+    private static Optional<Trace.Entry> ongoingOutageStart(
+            NodeId node, Trace.Entry effect, Trace trace) {
+        return partitionOn(node, trace)
+                .flatMap(partition -> ongoingOutageStart(partition, effect, trace));
     }
 
-    private static Optional<Trace.Entry> outage(
+    private static Optional<Trace.Entry> ongoingOutageStart(
             PartitionId partition, Trace.Entry effect, Trace trace) {
-        return last(
+        return lastMatchingEntry(
                         trace,
                         effect,
                         what ->
@@ -129,35 +137,37 @@ final class TimeoutCauses {
     }
 
     /// Attributes the result of a request to earlier retries, or else to an outage or fault.
-    private static Optional<Reason> repetition(
+    private static Optional<Reason> explainRequestResult(
             PartitionId partition, Trace.Entry effect, Trace trace) {
-        return repeated(partition, effect, trace).or(() -> trouble(partition, effect, trace));
+        return explainByRetries(partition, effect, trace)
+                .or(() -> explainUnresponsiveness(partition, effect, trace));
     }
 
     /// Attributes a shard's delay to client retries, if there were any.
-    static Optional<Reason> repeated(PartitionId partition, Trace.Entry effect, Trace trace) {
-        return firstRepetition(partition, effect, trace)
+    static Optional<Reason> explainByRetries(
+            PartitionId partition, Trace.Entry effect, Trace trace) {
+        return firstRetry(partition, effect, trace)
                 .map(entry -> Reason.of(entry, Link.DELAY, "clients keep retrying"));
     }
 
     /// The latest opening of the circuit breaker for a shard.
-    private static Optional<Reason> opening(
+    private static Optional<Reason> explainByOpenBreaker(
             PartitionId partition, Trace.Entry effect, Trace trace) {
-        return last(
+        return lastMatchingEntry(
                         trace,
                         effect,
                         what ->
                                 what instanceof BreakerChanged changed
                                         && changed.partition().equals(partition)
                                         && changed.to() == BreakerState.OPEN)
-                .map(entry -> Reason.noted(Optional.of(entry)));
+                .map(entry -> Reason.recordedInTrace(Optional.of(entry)));
     }
 
     /// The first retry of a request to a shard since the latest fault was injected.
-    private static Optional<Trace.Entry> firstRepetition(
+    private static Optional<Trace.Entry> firstRetry(
             PartitionId partition, Trace.Entry effect, Trace trace) {
         int from =
-                last(trace, effect, what -> what instanceof FaultInjected)
+                lastMatchingEntry(trace, effect, what -> what instanceof FaultInjected)
                         .map(Trace.Entry::index)
                         .orElse(0);
         for (int i = from; i < effect.index(); i++) {
@@ -170,21 +180,22 @@ final class TimeoutCauses {
     }
 
     /// Why clients get no response in time.
-    private static Optional<Reason> trouble(
+    private static Optional<Reason> explainUnresponsiveness(
             PartitionId partition, Trace.Entry effect, Trace trace) {
-        return outage(partition, effect, trace)
-                .or(() -> last(trace, effect, what -> what instanceof FaultInjected))
+        return ongoingOutageStart(partition, effect, trace)
+                .or(() -> lastMatchingEntry(trace, effect, what -> what instanceof FaultInjected))
                 .map(entry -> Reason.of(entry, Link.SILENCE, partition + " does not respond"));
     }
 
     /// The entry in which the member on a shard's node stopped itself, unless it has returned.
-    static Optional<Trace.Entry> stop(PartitionId partition, Trace.Entry effect, Trace trace) {
+    static Optional<Trace.Entry> selfStopEntry(
+            PartitionId partition, Trace.Entry effect, Trace trace) {
         return trace.all(PartitionPlaced.class)
                 .filter(placed -> placed.partition().equals(partition))
                 .map(PartitionPlaced::node)
                 .findFirst()
                 .flatMap(node ->
-                        last(
+                        lastMatchingEntry(
                                 trace,
                                 effect,
                                 what ->
@@ -202,13 +213,13 @@ final class TimeoutCauses {
                 .findFirst();
     }
 
-    private static Optional<Trace.Entry> last(
+    private static Optional<Trace.Entry> lastMatchingEntry(
             Trace trace, Trace.Entry effect, java.util.function.Predicate<Object> wanted) {
         return CausalChain.last(trace, effect.index(), wanted);
     }
 
     /// Describes a request event. Reports omit these events because they are too frequent.
-    static String sentence(OfPart what) {
+    static String describe(OfPart what) {
         return switch (what) {
             case RequestAnswered(var partition, _, _, var attempts) ->
                     "a client of " + partition + " gets a response on attempt " + attempts;

@@ -33,12 +33,12 @@ final class WitnessSelector {
     private WitnessSelector() {}
 
     /// The observation that took a metric beyond its threshold, or else the last damage.
-    static OptionalInt of(Judgement judgement, Scenario scenario, Trace trace) {
+    static OptionalInt selectWitness(Judgement judgement, Scenario scenario, Trace trace) {
         var frame = new Frame(scenario.phases().parts(), scenario.topology()::location);
         return threshold(judgement, scenario)
                 .filter(WitnessSelector::isCumulative)
-                .flatMap(threshold -> crossing(threshold, frame, trace))
-                .map(entry -> OptionalInt.of(declaration(entry, trace).index()))
+                .flatMap(threshold -> firstEntryBeyondBound(threshold, frame, trace))
+                .map(entry -> OptionalInt.of(failureDeclaration(entry, trace).index()))
                 .orElseGet(() -> lastDamage(trace));
     }
 
@@ -63,7 +63,8 @@ final class WitnessSelector {
     }
 
     /// The first entry with which a count, or one sample of a latency, is beyond the bound.
-    private static Optional<Trace.Entry> crossing(Threshold threshold, Frame frame, Trace trace) {
+    private static Optional<Trace.Entry> firstEntryBeyondBound(
+            Threshold threshold, Frame frame, Trace trace) {
         var statistic =
                 switch (threshold.statistic()) {
                     case Statistic.Plain plain
@@ -106,7 +107,7 @@ final class WitnessSelector {
     }
 
     /// For a shard's recovery, the preceding declaration of failure; otherwise the entry itself.
-    private static Trace.Entry declaration(Trace.Entry entry, Trace trace) {
+    private static Trace.Entry failureDeclaration(Trace.Entry entry, Trace trace) {
         var partition =
                 switch (entry.what()) {
                     case PartitionUp up -> up.partition();

@@ -33,14 +33,14 @@ final class CsvExport {
                 .ifPresent(cell -> head.addAll(cell.values().sequencedKeySet()));
         head.addAll(List.of("seed", "answer", "exit_code", "signature", "fingerprint"));
         head.addAll(runs.names());
-        line(csv, head);
+        writeLine(csv, head);
         for (var cell : runs.cells()) {
             for (var row : cell.rows()) {
                 var line = new ArrayList<>(List.of(Integer.toString(cell.number())));
                 line.addAll(cell.plainValues());
                 line.addAll(cells(row));
-                runs.names().forEach(name -> line.add(number(runs.number(row, name))));
-                line(csv, line);
+                runs.names().forEach(name -> line.add(formatNumber(runs.number(row, name))));
+                writeLine(csv, line);
             }
         }
         csv.flush();
@@ -55,12 +55,12 @@ final class CsvExport {
                 row.fingerprint());
     }
 
-    private static void line(CsvWriter csv, List<String> fields) {
-        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::guarded).toList());
+    private static void writeLine(CsvWriter csv, List<String> fields) {
+        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::escape).toList());
     }
 
     /// Whole numbers without a point, others with all of their digits.
-    private static String number(OptionalDouble number) {
+    private static String formatNumber(OptionalDouble number) {
         if (number.isEmpty()) {
             return "";
         }

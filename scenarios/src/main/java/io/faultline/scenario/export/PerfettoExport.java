@@ -27,23 +27,23 @@ import java.util.zip.ZipException;
 /// leadership. The log is streamed, so it may be of any length.
 final class PerfettoExport {
 
-    private static final String EVENTS = "events.ndjson";
-    private static final long SECOND = 1_000_000_000;
-    private static final String FAULTS = "faults";
-    private static final String NODES = "nodes";
-    private static final String TRUTH = "shards (ground truth)";
-    private static final String LEADERS = "leadership";
-    private static final String SYSTEM = "system";
-    private static final Track OPERATIONS = new Track(SYSTEM, "operations per second");
-    private static final Track ROUNDS = new Track(SYSTEM, "barrier");
-    private static final Track QUORUM = new Track(SYSTEM, "quorum (ground truth)");
-    private static final Map<String, Object> NOTHING = Map.of();
+    private static final String EVENTS_FILE = "events.ndjson";
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final String FAULTS_GROUP = "faults";
+    private static final String NODES_GROUP = "nodes";
+    private static final String GROUND_TRUTH_GROUP = "shards (ground truth)";
+    private static final String LEADERSHIP_GROUP = "leadership";
+    private static final String SYSTEM_GROUP = "system";
+    private static final Track OPERATIONS = new Track(SYSTEM_GROUP, "operations per second");
+    private static final Track ROUNDS = new Track(SYSTEM_GROUP, "barrier");
+    private static final Track QUORUM = new Track(SYSTEM_GROUP, "quorum (ground truth)");
+    private static final Map<String, Object> NO_DETAILS = Map.of();
 
     private final TraceEventWriter tracks;
-    private final Map<String, Track> faults = new HashMap<>();
-    private final Map<String, Long> operations = new LinkedHashMap<>();
-    private long second;
-    private long last;
+    private final Map<String, Track> faultTracks = new HashMap<>();
+    private final Map<String, Long> operationCounts = new LinkedHashMap<>();
+    private long currentSecond;
+    private long endNanos;
 
     private PerfettoExport(TraceEventWriter tracks) {
         this.tracks = tracks;
@@ -53,17 +53,17 @@ final class PerfettoExport {
     ///
     /// @param results the run's directory, or its event log
     static void write(Path results, OutputStream out) throws IOException {
-        var log = log(results);
+        var log = eventLogFile(results);
         var result = log.resolveSibling("result.json");
-        try (var lines = lines(log);
+        try (var lines = openLog(log);
                 var tracks = new TraceEventWriter(out)) {
             var timeline = new PerfettoExport(tracks);
             if (Files.exists(result)) {
-                timeline.phases(result);
+                timeline.writePhases(result);
             }
             int number = 1;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                timeline.event(log, number++, line);
+                timeline.convertLine(log, number++, line);
             }
             timeline.end();
         } catch (EOFException | ZipException e) {
@@ -71,13 +71,13 @@ final class PerfettoExport {
         }
     }
 
-    private static Path log(Path results) {
+    private static Path eventLogFile(Path results) {
         var folder = Files.isDirectory(results) ? results : results.resolveSibling("");
         var name = results.getFileName() == null ? "" : results.getFileName().toString();
         if (Files.isRegularFile(results) && name.contains(".ndjson") && !name.startsWith("runs")) {
             return results;
         }
-        for (var log : List.of(folder.resolve(EVENTS), folder.resolve(EVENTS + ".gz"))) {
+        for (var log : List.of(folder.resolve(EVENTS_FILE), folder.resolve(EVENTS_FILE + ".gz"))) {
             if (Files.exists(log)) {
                 return log;
             }
@@ -88,10 +88,10 @@ final class PerfettoExport {
                         ? "a timeline requires a single run, but this directory contains many;"
                                 + " ./faultline run --seed N --out DIR reproduces one of them with"
                                 + " its events"
-                        : "no " + EVENTS + " found");
+                        : "no " + EVENTS_FILE + " found");
     }
 
-    private static BufferedReader lines(Path log) throws IOException {
+    private static BufferedReader openLog(Path log) throws IOException {
         InputStream bytes = Files.newInputStream(log);
         if (log.toString().endsWith(".gz")) {
             bytes = new GZIPInputStream(bytes, 1 << 16);
@@ -99,16 +99,16 @@ final class PerfettoExport {
         return new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8));
     }
 
-    private void phases(Path result) throws IOException {
+    private void writePhases(Path result) throws IOException {
         try {
             var fields = Fields.read(Files.readString(result));
-            last = fields.fields("run").number("virtualTime");
-            var track = new Track(SYSTEM, "phases");
+            endNanos = fields.fields("run").number("virtualTime");
+            var track = new Track(SYSTEM_GROUP, "phases");
             for (var phase : fields.fields("phases").values().entrySet()) {
                 var span = (Fields) phase.getValue();
-                if (span.number("from") < Math.min(last, span.number("to"))) {
-                    tracks.become(track, phase.getKey(), span.number("from"), NOTHING);
-                    tracks.end(track, Math.min(last, span.number("to")));
+                if (span.number("from") < Math.min(endNanos, span.number("to"))) {
+                    tracks.beginSlice(track, phase.getKey(), span.number("from"), NO_DETAILS);
+                    tracks.endSlice(track, Math.min(endNanos, span.number("to")));
                 }
             }
         } catch (IllegalArgumentException | ClassCastException e) {
@@ -116,95 +116,102 @@ final class PerfettoExport {
         }
     }
 
-    private void event(Path log, int number, String line) {
+    private void convertLine(Path log, int number, String line) {
         try {
             var event = Fields.read(line);
             long now = event.number("t");
-            last = Math.max(last, now);
+            endNanos = Math.max(endNanos, now);
             flushOperations(now);
-            tell(event.text("kind"), event.fields("what"), event.text("actor"), now);
+            writeEvent(event.text("kind"), event.fields("what"), event.text("actor"), now);
         } catch (IllegalArgumentException e) {
             throw new DamagedResults(log, "line " + number + " is not an event");
         }
     }
 
     private void end() {
-        flushOperations(last + SECOND);
-        tracks.endAll(last);
+        flushOperations(endNanos + NANOS_PER_SECOND);
+        tracks.endAll(endNanos);
     }
 
-    private void tell(String kind, Fields what, String actor, long now) {
+    private void writeEvent(String kind, Fields what, String actor, long now) {
         switch (kind) {
-            case "partition-placed" -> tracks.declare(new Track(TRUTH, what.text("partition")));
+            case "partition-placed" ->
+                    tracks.declare(new Track(GROUND_TRUTH_GROUP, what.text("partition")));
             case "fault-injected", "fault-took-effect", "fault-healed", "fault-skipped" ->
-                    fault(kind, what, now);
+                    writeFaultEvent(kind, what, now);
             case "node-crashed", "node-stopped", "node-wiped", "node-paused" -> {
                 var node = what.text("node");
-                tracks.become(new Track(NODES, node), kind.substring(5), now, NOTHING);
+                tracks.beginSlice(new Track(NODES_GROUP, node), kind.substring(5), now, NO_DETAILS);
                 if (!kind.equals("node-paused")) {
-                    tracks.end(new Track(LEADERS, node), now);
+                    tracks.endSlice(new Track(LEADERSHIP_GROUP, node), now);
                 }
             }
             case "node-restarted", "node-resumed" ->
-                    tracks.end(new Track(NODES, what.text("node")), now);
+                    tracks.endSlice(new Track(NODES_GROUP, what.text("node")), now);
             case "partition-down" ->
-                    tracks.become(
-                            new Track(TRUTH, what.text("partition")),
+                    tracks.beginSlice(
+                            new Track(GROUND_TRUTH_GROUP, what.text("partition")),
                             what.text("cause"),
                             now,
-                            NOTHING);
-            case "partition-up" -> tracks.end(new Track(TRUTH, what.text("partition")), now);
+                            NO_DETAILS);
+            case "partition-up" ->
+                    tracks.endSlice(new Track(GROUND_TRUTH_GROUP, what.text("partition")), now);
             case "leader-elected" ->
-                    tracks.become(
-                            new Track(LEADERS, what.text("node")),
+                    tracks.beginSlice(
+                            new Track(LEADERSHIP_GROUP, what.text("node")),
                             "leader, term " + what.number("term"),
                             now,
-                            NOTHING);
-            case "leader-stepped-down" -> tracks.end(new Track(LEADERS, what.text("node")), now);
+                            NO_DETAILS);
+            case "leader-stepped-down" ->
+                    tracks.endSlice(new Track(LEADERSHIP_GROUP, what.text("node")), now);
             case "vote-asked", "election-failed" ->
-                    tracks.mark(new Track(LEADERS, what.text("node")), kind, now, details(what));
-            case "quorum-gone" -> tracks.become(QUORUM, "none", now, details(what));
-            case "quorum-back" -> tracks.end(QUORUM, now);
+                    tracks.markInstant(
+                            new Track(LEADERSHIP_GROUP, what.text("node")),
+                            kind,
+                            now,
+                            details(what));
+            case "quorum-gone" -> tracks.beginSlice(QUORUM, "none", now, details(what));
+            case "quorum-back" -> tracks.endSlice(QUORUM, now);
             case "round-opened" ->
-                    tracks.become(ROUNDS, "round " + what.number("round"), now, NOTHING);
-            case "round-completed" -> tracks.end(ROUNDS, now);
+                    tracks.beginSlice(ROUNDS, "round " + what.number("round"), now, NO_DETAILS);
+            case "round-completed" -> tracks.endSlice(ROUNDS, now);
             case "round-broken", "round-went-on" -> {
-                tracks.mark(ROUNDS, kind, now, details(what));
-                tracks.end(ROUNDS, now);
+                tracks.markInstant(ROUNDS, kind, now, details(what));
+                tracks.endSlice(ROUNDS, now);
             }
             case "operation-completed", "operation-rejected", "operation-lost" ->
-                    operations.merge(kind.substring("operation-".length()), 1L, Long::sum);
-            default -> belief(kind, what, Recovery.controllerOf(actor), now);
+                    operationCounts.merge(kind.substring("operation-".length()), 1L, Long::sum);
+            default -> writeViewEvent(kind, what, Recovery.controllerOf(actor), now);
         }
     }
 
     /// Overlapping injections of one fault get separate tracks.
-    private void fault(String kind, Fields what, long now) {
+    private void writeFaultEvent(String kind, Fields what, long now) {
         long occurrence = what.values().containsKey("occurrence") ? what.number("occurrence") : 1;
         var key = what.number("fault") + "/" + occurrence;
         var name = what.values().containsKey("kind") ? " " + what.text("kind") : "";
         switch (kind) {
             case "fault-injected" -> {
-                var track = new Track(FAULTS, what.number("fault") + name);
-                for (int i = 2; tracks.isOpen(track); i++) {
-                    track = new Track(FAULTS, what.number("fault") + name + " (" + i + ")");
+                var track = new Track(FAULTS_GROUP, what.number("fault") + name);
+                for (int i = 2; tracks.hasOpenSlice(track); i++) {
+                    track = new Track(FAULTS_GROUP, what.number("fault") + name + " (" + i + ")");
                 }
-                faults.put(key, track);
-                tracks.become(track, what.text("kind"), now, details(what));
+                faultTracks.put(key, track);
+                tracks.beginSlice(track, what.text("kind"), now, details(what));
             }
             case "fault-took-effect" -> {
-                if (faults.containsKey(key)) {
-                    tracks.mark(faults.get(key), "took effect", now, NOTHING);
+                if (faultTracks.containsKey(key)) {
+                    tracks.markInstant(faultTracks.get(key), "took effect", now, NO_DETAILS);
                 }
             }
             case "fault-healed" -> {
-                if (faults.containsKey(key)) {
-                    tracks.end(faults.remove(key), now);
+                if (faultTracks.containsKey(key)) {
+                    tracks.endSlice(faultTracks.remove(key), now);
                 }
             }
             default ->
-                    tracks.mark(
-                            new Track(FAULTS, what.number("fault") + name),
+                    tracks.markInstant(
+                            new Track(FAULTS_GROUP, what.number("fault") + name),
                             "skipped",
                             now,
                             details(what));
@@ -212,57 +219,61 @@ final class PerfettoExport {
     }
 
     /// Adds an event about a controller's view or its recovery actions.
-    private void belief(String kind, Fields what, String who, long now) {
+    private void writeViewEvent(String kind, Fields what, String who, long now) {
         var recoveries = "recoveries by " + who;
         switch (kind) {
             case "status-changed" -> {
                 var track = new Track("shards (view of " + who + ")", partition(what));
                 if (what.text("to").equals("healthy")) {
-                    tracks.end(track, now);
+                    tracks.endSlice(track, now);
                 } else {
-                    tracks.become(track, what.text("to"), now, details(what));
+                    tracks.beginSlice(track, what.text("to"), now, details(what));
                 }
             }
             case "queued" ->
-                    tracks.become(new Track(recoveries, partition(what)), kind, now, NOTHING);
+                    tracks.beginSlice(
+                            new Track(recoveries, partition(what)), kind, now, NO_DETAILS);
             case "lock-reserved" ->
-                    tracks.become(new Track(recoveries, partition(what)), "waiting", now, NOTHING);
+                    tracks.beginSlice(
+                            new Track(recoveries, partition(what)), "waiting", now, NO_DETAILS);
             case "retry-scheduled" ->
-                    tracks.become(new Track(recoveries, partition(what)), "backoff", now, NOTHING);
+                    tracks.beginSlice(
+                            new Track(recoveries, partition(what)), "backoff", now, NO_DETAILS);
             case "phase-entered" -> {
                 var track = new Track(recoveries, partition(what));
                 var phase = what.text("phase");
                 if (phase.equals("complete") || phase.equals("failed")) {
-                    tracks.mark(track, phase, now, details(what));
-                    tracks.end(track, now);
+                    tracks.markInstant(track, phase, now, details(what));
+                    tracks.endSlice(track, now);
                 } else {
-                    tracks.become(track, phase, now, details(what));
+                    tracks.beginSlice(track, phase, now, details(what));
                 }
             }
             case "lock-released", "lock-timed-out", "lock-withdrawn" ->
-                    tracks.end(new Track(recoveries, partition(what)), now);
+                    tracks.endSlice(new Track(recoveries, partition(what)), now);
             case "escalated" -> {
                 var track = new Track(recoveries, partition(what));
-                tracks.end(track, now);
-                tracks.mark(track, kind, now, details(what));
+                tracks.endSlice(track, now);
+                tracks.markInstant(track, kind, now, details(what));
             }
             case "paused" ->
-                    tracks.become(new Track(SYSTEM, "pauses by " + who), kind, now, NOTHING);
-            case "resumed" -> tracks.end(new Track(SYSTEM, "pauses by " + who), now);
+                    tracks.beginSlice(
+                            new Track(SYSTEM_GROUP, "pauses by " + who), kind, now, NO_DETAILS);
+            case "resumed" -> tracks.endSlice(new Track(SYSTEM_GROUP, "pauses by " + who), now);
             case "quorum-lost" ->
-                    tracks.become(
-                            new Track(SYSTEM, "quorum (view of " + who + ")"),
+                    tracks.beginSlice(
+                            new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"),
                             "none",
                             now,
                             details(what));
             case "quorum-restored" ->
-                    tracks.end(new Track(SYSTEM, "quorum (view of " + who + ")"), now);
+                    tracks.endSlice(new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"), now);
             case "mandate-taken" ->
-                    tracks.become(
-                            new Track(LEADERS, "leadership term"),
+                    tracks.beginSlice(
+                            new Track(LEADERSHIP_GROUP, "leadership term"),
                             who + ", term " + what.number("term"),
                             now,
-                            NOTHING);
+                            NO_DETAILS);
             default -> {
                 // Frequent events, such as messages, would hide everything else.
             }
@@ -288,18 +299,18 @@ final class PerfettoExport {
 
     /// Writes the operation counts of each active second, and zeros when activity stops.
     private void flushOperations(long now) {
-        while (now / SECOND > second) {
-            if (operations.isEmpty()) {
-                second = now / SECOND;
+        while (now / NANOS_PER_SECOND > currentSecond) {
+            if (operationCounts.isEmpty()) {
+                currentSecond = now / NANOS_PER_SECOND;
                 return;
             }
-            tracks.count(OPERATIONS, second * SECOND, operations);
-            if (operations.values().stream().allMatch(count -> count == 0)) {
-                operations.clear();
+            tracks.writeCounters(OPERATIONS, currentSecond * NANOS_PER_SECOND, operationCounts);
+            if (operationCounts.values().stream().allMatch(count -> count == 0)) {
+                operationCounts.clear();
             } else {
-                operations.replaceAll((_, _) -> 0L);
+                operationCounts.replaceAll((_, _) -> 0L);
             }
-            second++;
+            currentSecond++;
         }
     }
 }

@@ -31,7 +31,7 @@ final class PrometheusExport {
     private static final int NANO_DIGITS = 9;
 
     /// Conventional names for some of the metrics.
-    private static final Map<String, String> KNOWN =
+    private static final Map<String, String> CONVENTIONAL_NAMES =
             Map.of(
                     "successes", "recoveries",
                     "recovery.latency", "recovery_duration",
@@ -114,13 +114,18 @@ final class PrometheusExport {
                     .forEach(cell -> readCell(cell, labels));
         } else if (results.values().containsKey("groups")) {
             var runs = results.fields("runs");
-            runs(labels, runs.number("clean"), runs.number("failed"), runs.number("inconclusive"));
-            measurements(results.fields("metrics"), labels);
+            addRunCounts(
+                    labels,
+                    runs.number("clean"),
+                    runs.number("failed"),
+                    runs.number("inconclusive"));
+            addMeasurements(results.fields("metrics"), labels);
         } else {
             labels.put("seed", Long.toString(results.number("seed")));
             long code = results.number("exitCode");
-            runs(labels, code == 0 ? 1 : 0, code != 0 && code != 2 ? 1 : 0, code == 2 ? 1 : 0);
-            measurements(results.fields("metrics"), labels);
+            addRunCounts(
+                    labels, code == 0 ? 1 : 0, code != 0 && code != 2 ? 1 : 0, code == 2 ? 1 : 0);
+            addMeasurements(results.fields("metrics"), labels);
         }
     }
 
@@ -130,22 +135,23 @@ final class PrometheusExport {
         cell.fields("values")
                 .values()
                 .forEach((path, value) -> {
-                    var name = "set_" + identifier(path);
+                    var name = "set_" + sanitiseName(path);
                     while (labels.containsKey(name)) {
                         name += "_";
                     }
                     labels.put(name, value.toString());
                 });
         var answers = cell.fields("answers");
-        runs(
+        addRunCounts(
                 labels,
                 answers.number("held"),
                 answers.number("violated"),
                 answers.number("inconclusive"));
-        measurements(cell.fields("pooled"), labels);
+        addMeasurements(cell.fields("pooled"), labels);
     }
 
-    private void runs(SequencedMap<String, String> labels, long clean, long failed, long open) {
+    private void addRunCounts(
+            SequencedMap<String, String> labels, long clean, long failed, long open) {
         var family = family("runs", Type.GAUGE, "runs, by outcome", "runs");
         add(family, "", labels, "ended", "clean", Long.toString(clean));
         add(family, "", labels, "ended", "failed", Long.toString(failed));
@@ -164,12 +170,12 @@ final class PrometheusExport {
         family.samples().add(new Sample(suffix, all, number));
     }
 
-    private void measurements(Fields metrics, SequencedMap<String, String> common) {
+    private void addMeasurements(Fields metrics, SequencedMap<String, String> common) {
         metrics.values()
                 .forEach((name, found) -> {
                     var labels = new LinkedHashMap<>(common);
                     labels.putAll(tags(name));
-                    measurement(name.replaceFirst("\\{.*", ""), (Fields) found, labels);
+                    addMeasurement(name.replaceFirst("\\{.*", ""), (Fields) found, labels);
                 });
     }
 
@@ -192,10 +198,10 @@ final class PrometheusExport {
         }
     }
 
-    private void measurement(String metric, Fields found, SequencedMap<String, String> labels) {
+    private void addMeasurement(String metric, Fields found, SequencedMap<String, String> labels) {
         var known = Metric.all().stream().filter(it -> it.key().equals(metric)).findFirst();
         var help = known.map(Metric::description).orElse("a custom metric");
-        var name = KNOWN.getOrDefault(metric, identifier(metric));
+        var name = CONVENTIONAL_NAMES.getOrDefault(metric, sanitiseName(metric));
         if (!found.values().containsKey("n")) {
             boolean counts = known.filter(it -> it.family() == Metric.Family.COUNT).isPresent();
             boolean isOfNothing = Long.valueOf(0).equals(found.values().get("of"));
@@ -246,7 +252,7 @@ final class PrometheusExport {
                 unique, _ -> new Family(metric, type, help, new ArrayList<>()));
     }
 
-    private static String identifier(String text) {
+    private static String sanitiseName(String text) {
         return text.replaceAll("[^a-zA-Z0-9]", "_");
     }
 

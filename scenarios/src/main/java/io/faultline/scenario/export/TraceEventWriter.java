@@ -17,11 +17,11 @@ import java.util.Optional;
 /// never overlap. Only the track names and their open slices are kept in memory.
 final class TraceEventWriter implements AutoCloseable {
 
-    private static final int FIRST_THREAD = 1000;
+    private static final int FIRST_THREAD_ID = 1000;
     private static final int NANO_DIGITS = 3;
 
     private final JsonGenerator json;
-    private final Map<String, Integer> groups = new LinkedHashMap<>();
+    private final Map<String, Integer> processIdByGroup = new LinkedHashMap<>();
     private final Map<Track, State> tracks = new LinkedHashMap<>();
 
     /// One row of the timeline.
@@ -29,15 +29,15 @@ final class TraceEventWriter implements AutoCloseable {
 
     /// @param process the id of the track's group
     /// @param thread the track's id, unique across groups
-    /// @param open the slice in progress, if any
-    private record State(int process, int thread, Optional<Slice> open) {
-        State with(Optional<Slice> other) {
+    /// @param openSlice the slice in progress, if any
+    private record State(int process, int thread, Optional<Slice> openSlice) {
+        State withOpenSlice(Optional<Slice> other) {
             return new State(process, thread, other);
         }
     }
 
     /// A slice that has begun.
-    private record Slice(String name, long from, Map<String, Object> details) {}
+    private record Slice(String name, long startNanos, Map<String, Object> details) {}
 
     TraceEventWriter(OutputStream out) {
         json = Json.compact(out);
@@ -52,44 +52,45 @@ final class TraceEventWriter implements AutoCloseable {
     }
 
     /// Ends the track's open slice, and begins a new one.
-    void become(Track track, String slice, long nanos, Map<String, Object> details) {
-        end(track, nanos);
-        tracks.put(track, state(track).with(Optional.of(new Slice(slice, nanos, details))));
+    void beginSlice(Track track, String slice, long nanos, Map<String, Object> details) {
+        endSlice(track, nanos);
+        tracks.put(
+                track, state(track).withOpenSlice(Optional.of(new Slice(slice, nanos, details))));
     }
 
     /// Ends and writes the track's open slice, if there is one.
-    void end(Track track, long nanos) {
-        if (isOpen(track)) {
+    void endSlice(Track track, long nanos) {
+        if (hasOpenSlice(track)) {
             var state = tracks.get(track);
-            var slice = state.open().orElseThrow();
-            begin("X", track, slice.name(), slice.from());
-            json.writeNumberProperty("dur", micros(nanos - slice.from()));
-            details(slice.details());
+            var slice = state.openSlice().orElseThrow();
+            beginEvent("X", track, slice.name(), slice.startNanos());
+            json.writeNumberProperty("dur", micros(nanos - slice.startNanos()));
+            writeDetails(slice.details());
             json.writeEndObject();
-            tracks.put(track, state.with(Optional.empty()));
+            tracks.put(track, state.withOpenSlice(Optional.empty()));
         }
     }
 
-    boolean isOpen(Track track) {
-        return tracks.containsKey(track) && tracks.get(track).open().isPresent();
+    boolean hasOpenSlice(Track track) {
+        return tracks.containsKey(track) && tracks.get(track).openSlice().isPresent();
     }
 
     /// Marks an instant.
-    void mark(Track track, String name, long nanos, Map<String, Object> details) {
-        begin("i", track, name, nanos);
+    void markInstant(Track track, String name, long nanos, Map<String, Object> details) {
+        beginEvent("i", track, name, nanos);
         json.writeStringProperty("s", "t");
-        details(details);
+        writeDetails(details);
         json.writeEndObject();
     }
 
     /// Sets the values of a counter track from a time on.
-    void count(Track track, long nanos, Map<String, Long> values) {
-        begin("C", track, track.name(), nanos);
-        details(new LinkedHashMap<>(values));
+    void writeCounters(Track track, long nanos, Map<String, Long> values) {
+        beginEvent("C", track, track.name(), nanos);
+        writeDetails(new LinkedHashMap<>(values));
         json.writeEndObject();
     }
 
-    private void begin(String phase, Track track, String name, long nanos) {
+    private void beginEvent(String phase, Track track, String name, long nanos) {
         var state = state(track);
         json.writeStartObject();
         json.writeStringProperty("ph", phase);
@@ -105,7 +106,7 @@ final class TraceEventWriter implements AutoCloseable {
         return BigDecimal.valueOf(nanos, NANO_DIGITS);
     }
 
-    private void details(Map<String, Object> details) {
+    private void writeDetails(Map<String, Object> details) {
         if (!details.isEmpty()) {
             json.writeObjectPropertyStart("args");
             details.forEach((name, value) -> {
@@ -124,18 +125,19 @@ final class TraceEventWriter implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        int process = groups.getOrDefault(track.group(), groups.size() + 1);
-        if (groups.putIfAbsent(track.group(), process) == null) {
-            name("process", process, process, track.group(), process);
+        int process = processIdByGroup.getOrDefault(track.group(), processIdByGroup.size() + 1);
+        if (processIdByGroup.putIfAbsent(track.group(), process) == null) {
+            writeNameMetadata("process", process, process, track.group(), process);
         }
-        int thread = FIRST_THREAD + tracks.size();
-        name("thread", process, thread, track.name(), thread);
+        int thread = FIRST_THREAD_ID + tracks.size();
+        writeNameMetadata("thread", process, thread, track.name(), thread);
         var state = new State(process, thread, Optional.empty());
         tracks.put(track, state);
         return state;
     }
 
-    private void name(String what, int process, int thread, String name, int position) {
+    private void writeNameMetadata(
+            String what, int process, int thread, String name, int position) {
         for (var property : List.of("name", "sort_index")) {
             json.writeStartObject();
             json.writeStringProperty("ph", "M");
@@ -155,7 +157,7 @@ final class TraceEventWriter implements AutoCloseable {
 
     /// Ends all open slices at the end of the run.
     void endAll(long nanos) {
-        new ArrayList<>(tracks.keySet()).forEach(track -> end(track, nanos));
+        new ArrayList<>(tracks.keySet()).forEach(track -> endSlice(track, nanos));
     }
 
     @Override

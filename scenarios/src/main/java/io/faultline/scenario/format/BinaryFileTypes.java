@@ -11,30 +11,32 @@ import java.util.Optional;
 final class BinaryFileTypes {
     private BinaryFileTypes() {}
 
-    private static final String SAVE = "; save the sheet as CSV";
+    private static final String SAVE_AS_CSV_HINT = "; save the sheet as CSV";
 
     /// The description and remedy for each magic prefix.
-    private static final Map<String, String> KINDS = new LinkedHashMap<>();
+    private static final Map<String, String> DESCRIPTIONS_BY_MAGIC = new LinkedHashMap<>();
 
     static {
-        KINDS.put("PK\u0003\u0004", "a workbook or another ZIP archive" + SAVE);
-        KINDS.put("\u00D0\u00CF\u0011\u00E0", "a legacy Excel workbook" + SAVE);
-        KINDS.put("\u001F\u008B", "compressed by gzip; unpack it first");
-        KINDS.put("BZh", "compressed by bzip2; unpack it first");
-        KINDS.put("\u00FD7zXZ", "compressed by xz; unpack it first");
-        KINDS.put("(\u00B5/\u00FD", "compressed by zstd; unpack it first");
-        KINDS.put("PAR1", "a Parquet file; export it as CSV");
-        KINDS.put("SQLite format 3", "a SQLite database; export the table as CSV");
-        KINDS.put("%PDF-", "a PDF; copy the table into a CSV file");
+        DESCRIPTIONS_BY_MAGIC.put(
+                "PK\u0003\u0004", "a workbook or another ZIP archive" + SAVE_AS_CSV_HINT);
+        DESCRIPTIONS_BY_MAGIC.put(
+                "\u00D0\u00CF\u0011\u00E0", "a legacy Excel workbook" + SAVE_AS_CSV_HINT);
+        DESCRIPTIONS_BY_MAGIC.put("\u001F\u008B", "compressed by gzip; unpack it first");
+        DESCRIPTIONS_BY_MAGIC.put("BZh", "compressed by bzip2; unpack it first");
+        DESCRIPTIONS_BY_MAGIC.put("\u00FD7zXZ", "compressed by xz; unpack it first");
+        DESCRIPTIONS_BY_MAGIC.put("(\u00B5/\u00FD", "compressed by zstd; unpack it first");
+        DESCRIPTIONS_BY_MAGIC.put("PAR1", "a Parquet file; export it as CSV");
+        DESCRIPTIONS_BY_MAGIC.put("SQLite format 3", "a SQLite database; export the table as CSV");
+        DESCRIPTIONS_BY_MAGIC.put("%PDF-", "a PDF; copy the table into a CSV file");
     }
 
     /// The description of a binary file with a remedy; empty if the file may be text.
-    static Optional<String> kind(byte[] bytes) {
+    static Optional<String> describe(byte[] bytes) {
         var beginning =
                 new String(
                         Arrays.copyOf(bytes, Math.min(16, bytes.length)),
                         StandardCharsets.ISO_8859_1);
-        return KINDS.entrySet().stream()
+        return DESCRIPTIONS_BY_MAGIC.entrySet().stream()
                 .filter(kind -> beginning.startsWith(kind.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();

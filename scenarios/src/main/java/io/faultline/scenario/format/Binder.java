@@ -392,7 +392,7 @@ public final class Binder {
             String path,
             String label,
             List<Object> first) {
-        var mapping = FormerKeys.renamed(written, components, problems);
+        var mapping = FormerKeys.renameFormerKeys(written, components, problems);
         boolean known = knowsKeys(components, mapping, label);
         var values = new ArrayList<>(first);
         for (var component : components) {
@@ -456,8 +456,8 @@ public final class Binder {
         if (table.isPresent()) {
             return table.get();
         }
-        var given = mapping.get(name).filter(_ -> version.has(component));
-        var byDefault = version.byDefault(component);
+        var given = mapping.get(name).filter(_ -> version.supportsSetting(component));
+        var byDefault = version.defaultValue(component);
         if (given.isPresent()) {
             var node =
                     component.mayBeScalar() && given.get() instanceof Scalar one
@@ -467,11 +467,11 @@ public final class Binder {
                     && node instanceof Scalar word
                     && word.type() == Yaml.Type.TEXT
                     && YamlReader.typeOf(word.text()) == Yaml.Type.TEXT) {
-                if (!word.text().equals(Unlimited.WORD)) {
+                if (!word.text().equals(Unlimited.KEYWORD)) {
                     problems.add(
                             word.place(),
                             "'%s' must be a whole number or %s; got '%s'"
-                                    .formatted(name, Unlimited.WORD, word.text()));
+                                    .formatted(name, Unlimited.KEYWORD, word.text()));
                     return FAILED;
                 }
                 node = new Scalar(word.place(), "" + Integer.MAX_VALUE, Yaml.Type.INTEGER);
@@ -648,7 +648,7 @@ public final class Binder {
         var keys = keys(components);
         var newer =
                 components.stream()
-                        .filter(component -> !version.has(component))
+                        .filter(component -> !version.supportsSetting(component))
                         .map(Component::name)
                         .toList();
         keys.removeAll(newer);
@@ -666,9 +666,9 @@ public final class Binder {
                             "'%s' requires %s, but this file is %s; run './faultline upgrade' to convert it to %s"
                                     .formatted(
                                             entry.name(),
-                                            version.today(),
+                                            version.newestName(),
                                             version.name(),
-                                            version.today()));
+                                            version.newestName()));
                 }
                 continue;
             }

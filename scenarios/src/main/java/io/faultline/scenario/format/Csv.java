@@ -24,16 +24,16 @@ import java.util.regex.Pattern;
 /// @param rows the rows after the header
 record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
 
-    static final int MOST_ROWS = 200_000;
+    static final int MAX_ROWS = 200_000;
 
     private static final char[] SEPARATORS = {',', ';', '\t', '|'};
 
     /// Spreadsheet error values, which begin with `#` but are not comments.
-    private static final Pattern ERROR =
+    private static final Pattern SPREADSHEET_ERROR =
             Pattern.compile("(?m)^#(N/A|DIV/0!|REF!|VALUE!|NAME\\?|NUM!|NULL!)");
 
     /// The number of rows that are searched for the header.
-    private static final int LOWEST_HEADER = 50;
+    private static final int HEADER_SEARCH_ROWS = 50;
 
     /// Reads a file with a header.
     ///
@@ -44,14 +44,14 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         for (char separator : SEPARATORS) {
             List<List<Scalar>> top;
             try {
-                top = rows(file, text, separator, LOWEST_HEADER);
+                top = rows(file, text, separator, HEADER_SEARCH_ROWS);
             } catch (IllegalArgumentException e) {
                 continue; // Not valid CSV with this separator.
             }
             for (int i = 0; i < top.size(); i++) {
                 if (isHeader.test(top.get(i))) {
-                    var all = rows(file, text, separator, MOST_ROWS + 1 + i + 1);
-                    if (all.size() > MOST_ROWS + i + 1) {
+                    var all = rows(file, text, separator, MAX_ROWS + 1 + i + 1);
+                    if (all.size() > MAX_ROWS + i + 1) {
                         throw new IllegalArgumentException(
                                 "too long; a file must have at most 200 000 rows");
                     }
@@ -69,7 +69,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         var rows = new ArrayList<List<Scalar>>();
         try {
             for (var record : reader(text, separator)) {
-                if (counts(record)) {
+                if (isDataRow(record)) {
                     rows.add(cells(file, record, separator, lines));
                 }
                 if (rows.size() == most) {
@@ -86,10 +86,10 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     static void forEach(String text, char separator, BiConsumer<Long, List<String>> row) {
         try {
             for (var record : reader(text, separator)) {
-                if (counts(record)) {
+                if (isDataRow(record)) {
                     var cells =
                             record.getFields().stream()
-                                    .map(field -> CsvFormulaEscaping.unguarded(stripped(field)))
+                                    .map(field -> CsvFormulaEscaping.unescape(stripped(field)))
                                     .toList();
                     row.accept(record.getStartingLineNumber(), cells);
                 }
@@ -100,7 +100,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     }
 
     private static CsvReader<CsvRecord> reader(String text, char separator) {
-        boolean hasErrors = ERROR.matcher(text).find();
+        boolean hasErrors = SPREADSHEET_ERROR.matcher(text).find();
         return CsvReader.builder()
                 .fieldSeparator(separator)
                 .commentStrategy(hasErrors ? CommentStrategy.NONE : CommentStrategy.SKIP)
@@ -111,9 +111,9 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     }
 
     /// Whether a row has a value, and is no comment.
-    private static boolean counts(CsvRecord record) {
+    private static boolean isDataRow(CsvRecord record) {
         var first = stripped(record.getField(0));
-        return (!first.startsWith("#") || ERROR.matcher(first).find())
+        return (!first.startsWith("#") || SPREADSHEET_ERROR.matcher(first).find())
                 && record.getFields().stream().anyMatch(field -> !stripped(field).isEmpty());
     }
 
@@ -129,7 +129,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
             int next = line.indexOf(separator, at + text.length());
             from = next < 0 ? line.length() : next + 1;
             var place = new Place(file, number, at + 1, line, "");
-            cells.add(new Scalar(place, CsvFormulaEscaping.unguarded(text), Yaml.Type.TEXT));
+            cells.add(new Scalar(place, CsvFormulaEscaping.unescape(text), Yaml.Type.TEXT));
         }
         return cells;
     }

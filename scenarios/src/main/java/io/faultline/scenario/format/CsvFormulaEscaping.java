@@ -6,15 +6,15 @@ public final class CsvFormulaEscaping {
     private CsvFormulaEscaping() {}
 
     /// The characters that start a spreadsheet formula.
-    private static final String BEGINNINGS = "=+-@\t\r";
+    private static final String FORMULA_PREFIXES = "=+-@\t\r";
 
     /// Prefixes text that would be a formula with an apostrophe. Numbers are unchanged.
-    public static String guarded(String text) {
+    public static String escape(String text) {
         return isFormula(text) && !text.matches("[-+]?[0-9.]+(E[-+]?[0-9]+)?") ? "'" + text : text;
     }
 
-    /// The inverse of [#guarded].
-    public static String unguarded(String cell) {
+    /// The inverse of [#escape].
+    public static String unescape(String cell) {
         return cell.startsWith("'") && isFormula(cell) ? cell.substring(1) : cell;
     }
 
@@ -24,6 +24,6 @@ public final class CsvFormulaEscaping {
         while (at < text.length() && text.charAt(at) == '\'') {
             at++;
         }
-        return at < text.length() && BEGINNINGS.indexOf(text.charAt(at)) >= 0;
+        return at < text.length() && FORMULA_PREFIXES.indexOf(text.charAt(at)) >= 0;
     }
 }

@@ -17,22 +17,22 @@ import java.util.stream.IntStream;
 /// format. The unit comes from the value itself, a unit column, the column name or the scenario.
 ///
 /// @param unit the unit that the scenario specifies
-/// @param wanted the name of the column; if empty, [SamplesColumn] finds it
+/// @param requestedColumn the name of the column; if empty, [SamplesColumn] finds it
 record CsvLatencyReader(
-        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
+        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> requestedColumn) {
 
     /// The last separator occurs in no file. It reads a single column, whose numbers may have
     /// decimal commas.
     private static final char[] SEPARATORS = {',', ';', '\t', '|', '\u0001'};
 
     /// The number of rows from which the number format is inferred.
-    private static final int TELLING = 10_000;
+    private static final int FORMAT_SAMPLE_ROWS = 10_000;
 
     /// The number of rows that are searched for the header.
-    private static final int TOP = 50;
+    private static final int HEADER_SEARCH_ROWS = 50;
 
     /// The labels of a spreadsheet's summary rows.
-    private static final Pattern TOTAL =
+    private static final Pattern SUMMARY_ROW_LABEL =
             Pattern.compile("(?i)(grand |sub)?total:?|sum:?|average:?|avg:?|mean:?|median:?");
 
     /// The detected layout of the file.
@@ -48,14 +48,14 @@ record CsvLatencyReader(
     ///
     /// @throws IllegalArgumentException if the file has invalid values or none
     SortedMap<BigDecimal, Long> read() {
-        var form = form();
+        var form = detectLayout();
         var rows =
-                Csv.rows(input.name(), input.text(), form.separator(), TELLING).stream()
+                Csv.rows(input.name(), input.text(), form.separator(), FORMAT_SAMPLE_ROWS).stream()
                         .skip(form.first())
                         .map(row -> row.stream().map(Scalar::text).toList())
                         .toList();
         var names = form.header().stream().map(Scalar::text).toList();
-        int column = new SamplesColumn(names, rows, form.columns(), unit).find(wanted);
+        int column = new SamplesColumn(names, rows, form.columns(), unit).find(requestedColumn);
         var below =
                 rows.isEmpty() || column >= rows.getFirst().size()
                         ? ""
@@ -82,7 +82,7 @@ record CsvLatencyReader(
                                     unit.get().symbol()));
         }
         var said = unit.or(() -> counted);
-        int units = unitsBeside(column, rows, form.columns());
+        int units = findUnitColumn(column, rows, form.columns());
         var counts = new TreeMap<BigDecimal, Long>();
         var totals = new ArrayList<Total>();
         var wrong = new ArrayList<String>();
@@ -101,7 +101,7 @@ record CsvLatencyReader(
                     }
                     var label =
                             cells.stream()
-                                    .filter(cell -> TOTAL.matcher(cell).matches())
+                                    .filter(cell -> SUMMARY_ROW_LABEL.matcher(cell).matches())
                                     .findFirst();
                     try {
                         if (width(cells) > form.columns()) {
@@ -127,7 +127,7 @@ record CsvLatencyReader(
                     }
                 });
         for (var total : totals) {
-            inputs.remarks()
+            inputs.noteListener()
                     .accept(
                             "%s: skipped line %s, a summary row labelled '%s'"
                                     .formatted(input.name(), total.line(), total.label()));
@@ -149,7 +149,7 @@ record CsvLatencyReader(
     }
 
     /// The position of a column that has the unit of each value; -1 if there is none.
-    private static int unitsBeside(int column, List<List<String>> rows, int columns) {
+    private static int findUnitColumn(int column, List<List<String>> rows, int columns) {
         return IntStream.range(0, columns)
                 .filter(i -> i != column && !rows.isEmpty())
                 .filter(i ->
@@ -168,17 +168,17 @@ record CsvLatencyReader(
                     "'%s' has no unit; name the column latency_ms, or write empirical(FILE,ms)"
                             .formatted(text));
         }
-        return new TimeParser(decimals, said.orElse(TimeUnit.S)).length(text);
+        return new TimeParser(decimals, said.orElse(TimeUnit.S)).parseDuration(text);
     }
 
     /// Chooses the separator that gives the most columns with no row wider than the header.
-    private Form form() {
+    private Form detectLayout() {
         Form best = null;
         boolean hasValues = false;
         for (char separator : SEPARATORS) {
             List<List<Scalar>> top;
             try {
-                top = Csv.rows(input.name(), input.text(), separator, TOP);
+                top = Csv.rows(input.name(), input.text(), separator, HEADER_SEARCH_ROWS);
             } catch (IllegalArgumentException e) {
                 continue; // Not valid CSV with this separator.
             }
@@ -191,7 +191,7 @@ record CsvLatencyReader(
                 continue;
             }
             hasValues = true;
-            int header = header(top, value);
+            int header = findHeaderRow(top, value);
             var above = header < 0 ? List.<Scalar>of() : top.get(header);
             int widest =
                     top.stream()
@@ -222,9 +222,10 @@ record CsvLatencyReader(
     /// The index of the header row; -1 if there is none. A row without values may follow it.
     ///
     /// @param value the index of the first row with a value
-    private int header(List<List<Scalar>> top, int value) {
-        for (int i = 0; i < value && wanted.isPresent(); i++) {
-            if (SamplesColumn.position(top.get(i).stream().map(Scalar::text).toList(), wanted.get())
+    private int findHeaderRow(List<List<Scalar>> top, int value) {
+        for (int i = 0; i < value && requestedColumn.isPresent(); i++) {
+            if (SamplesColumn.position(
+                            top.get(i).stream().map(Scalar::text).toList(), requestedColumn.get())
                     >= 0) {
                 return i;
             }
@@ -233,14 +234,18 @@ record CsvLatencyReader(
         for (int i = value - 1; i >= 0; i--) {
             var row = top.get(i);
             if (columns(row) >= width
-                    && row.stream().skip(1).limit(width - 1L).allMatch(CsvLatencyReader::isName)
-                    && (isName(row.getFirst()) || width > 1 && row.getFirst().text().isEmpty())) {
+                    && row.stream()
+                            .skip(1)
+                            .limit(width - 1L)
+                            .allMatch(CsvLatencyReader::isColumnName)
+                    && (isColumnName(row.getFirst())
+                            || width > 1 && row.getFirst().text().isEmpty())) {
                 return i;
             }
         }
         for (int i = value - 1; i >= 0; i--) {
             if (top.get(i).stream()
-                    .anyMatch(cell -> isName(cell) && TimeUnit.in(cell.text()).isPresent())) {
+                    .anyMatch(cell -> isColumnName(cell) && TimeUnit.in(cell.text()).isPresent())) {
                 return i;
             }
         }
@@ -253,7 +258,7 @@ record CsvLatencyReader(
 
     /// Whether a cell can be a column name, unlike a missing-value marker. A name with digits must
     /// have a unit, as in `p99_ms`.
-    private static boolean isName(Scalar cell) {
+    private static boolean isColumnName(Scalar cell) {
         var text = cell.text();
         return !Tables.isMissing(text)
                 && text.matches(".*\\p{L}.*")

@@ -15,10 +15,11 @@ import java.util.function.Consumer;
 /// Loads the data files that a scenario refers to, such as latency measurements and failure logs.
 /// It resolves their paths, decodes them, and reports an unreadable file as a scenario problem.
 ///
-/// @param folder the base directory; empty if the scenario was not read from a file
+/// @param directory the base directory; empty if the scenario was not read from a file
 /// @param problems collects errors
-/// @param remarks receives notes for the user on how a file was interpreted
-public record DataFiles(Optional<Path> folder, Problems problems, Consumer<String> remarks) {
+/// @param noteListener receives notes for the user on how a file was interpreted
+public record DataFiles(
+        Optional<Path> directory, Problems problems, Consumer<String> noteListener) {
 
     /// A scenario that names no files.
     public static DataFiles none(Problems problems) {
@@ -29,18 +30,19 @@ public record DataFiles(Optional<Path> folder, Problems problems, Consumer<Strin
     ///
     /// @param name its path
     /// @param text its decoded content
-    /// @param isLegacy whether its encoding is unknown, so that only ASCII characters are reliable
-    record Input(String name, byte[] bytes, String text, boolean isLegacy) {
+    /// @param hasUnknownEncoding whether its encoding is unknown, so that only ASCII characters are
+    ///   reliable
+    record Input(String name, byte[] bytes, String text, boolean hasUnknownEncoding) {
 
         /// Whether a part of the text is known to be decoded correctly.
-        boolean isCertain(String part) {
-            return !isLegacy || part.chars().allMatch(c -> c < 128);
+        boolean isReliablyDecoded(String part) {
+            return !hasUnknownEncoding || part.chars().allMatch(c -> c < 128);
         }
     }
 
     /// The base directory of a path: the working directory for `--set`, or else the scenario's.
-    public Optional<Path> beside(Place named) {
-        return named.file().startsWith("--set ") ? Optional.of(Path.of("")) : folder;
+    public Optional<Path> baseDirectory(Place named) {
+        return named.file().startsWith("--set ") ? Optional.of(Path.of("")) : directory;
     }
 
     /// Returns the text of a file, or reports a problem and returns empty.
@@ -55,7 +57,7 @@ public record DataFiles(Optional<Path> folder, Problems problems, Consumer<Strin
     /// @param named where the scenario names the file
     /// @param encoding the name of the file's encoding, if specified
     Optional<Input> read(Place named, String file, Optional<String> encoding) {
-        var beside = beside(named);
+        var beside = baseDirectory(named);
         if (beside.isEmpty()) {
             problems.add(
                     named,
@@ -76,7 +78,7 @@ public record DataFiles(Optional<Path> folder, Problems problems, Consumer<Strin
                 problems.add(named, path + " is too large; a file must be at most 64 MB");
                 return Optional.empty();
             }
-            var foreign = BinaryFileTypes.kind(bytes.get());
+            var foreign = BinaryFileTypes.describe(bytes.get());
             if (foreign.isPresent()) {
                 problems.add(named, path + " is not text; it is " + foreign.get());
                 return Optional.empty();

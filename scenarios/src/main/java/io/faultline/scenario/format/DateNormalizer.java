@@ -24,16 +24,16 @@ record DateNormalizer(Order order) {
     private static final String TIME =
             "(?:,?\\s+(?<hour>\\d{1,2})(?<minute>:\\d{2}.*?)(?:\\s*(?<half>[AaPp])\\.?[Mm]\\.?)?)?";
 
-    private static final Pattern NUMBERS =
+    private static final Pattern NUMERIC_DATE =
             Pattern.compile(
                     "(?<first>\\d{1,2})(?<mark>[-/.])(?<second>\\d{1,2})\\k<mark>(?<year>\\d{4})"
                             + TIME);
 
-    private static final Pattern DAY_AND_NAME =
+    private static final Pattern DAY_THEN_MONTH_NAME =
             Pattern.compile(
                     "(?<day>\\d{1,2})[ -](?<month>[A-Za-z]{3,9})\\.?[ -](?<year>\\d{4})" + TIME);
 
-    private static final Pattern NAME_AND_DAY =
+    private static final Pattern MONTH_NAME_THEN_DAY =
             Pattern.compile(
                     "(?<month>[A-Za-z]{3,9})\\.? (?<day>\\d{1,2}),? (?<year>\\d{4})" + TIME);
 
@@ -42,23 +42,23 @@ record DateNormalizer(Order order) {
 
     /// Infers the order from the dates that have a number above 12.
     static DateNormalizer of(Collection<String> texts) {
-        boolean isDay = texts.stream().anyMatch(text -> isBeyond(text, "first"));
-        boolean isMonth = texts.stream().anyMatch(text -> isBeyond(text, "second"));
+        boolean isDay = texts.stream().anyMatch(text -> isTooLargeForMonth(text, "first"));
+        boolean isMonth = texts.stream().anyMatch(text -> isTooLargeForMonth(text, "second"));
         return new DateNormalizer(
                 isDay == isMonth ? Order.UNKNOWN : isDay ? Order.DAY : Order.MONTH);
     }
 
     /// Whether a part of a date cannot be a month.
-    private static boolean isBeyond(String text, String part) {
-        var date = NUMBERS.matcher(text);
+    private static boolean isTooLargeForMonth(String text, String part) {
+        var date = NUMERIC_DATE.matcher(text);
         return date.matches() && Integer.parseInt(date.group(part)) > MONTHS;
     }
 
     /// Converts a date to year-first form, as in `2005-06-21 10:54`. Other text is unchanged.
     ///
     /// @throws IllegalArgumentException if the date is ambiguous
-    String yearFirst(String text) {
-        var numbers = NUMBERS.matcher(text);
+    String toYearFirst(String text) {
+        var numbers = NUMERIC_DATE.matcher(text);
         if (numbers.matches()) {
             // Dates with dots have the day first.
             boolean isDay = order == Order.DAY || numbers.group("mark").equals(".");
@@ -67,20 +67,20 @@ record DateNormalizer(Order order) {
                         "'%s' is ambiguous: the day or the month may come first; save the column as dates such as 2005-06-21 10:54"
                                 .formatted(text));
             }
-            return yearFirst(
+            return toYearFirst(
                     numbers,
                     numbers.group(isDay ? "second" : "first"),
                     numbers.group(isDay ? "first" : "second"));
         }
-        return Stream.of(DAY_AND_NAME, NAME_AND_DAY)
+        return Stream.of(DAY_THEN_MONTH_NAME, MONTH_NAME_THEN_DAY)
                 .map(form -> form.matcher(text))
                 .filter(date -> date.matches() && month(date.group("month")) > 0)
                 .findFirst()
-                .map(date -> yearFirst(date, "" + month(date.group("month")), date.group("day")))
+                .map(date -> toYearFirst(date, "" + month(date.group("month")), date.group("day")))
                 .orElse(text);
     }
 
-    private static String yearFirst(MatchResult date, String month, String day) {
+    private static String toYearFirst(MatchResult date, String month, String day) {
         var written = date.group("year") + "-" + month + "-" + day;
         if (date.group("hour") == null) {
             return written;

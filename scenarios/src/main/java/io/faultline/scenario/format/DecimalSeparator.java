@@ -17,8 +17,8 @@ record DecimalSeparator(char mark, boolean isCertain) {
                     "[-+]?(\\d{1,3}([\\s\\u00A0\\u202F'.,]\\d{3})+([.,]\\d*)?|\\d*[.,]?\\d+|\\d+[.,])"
                         + "([eE][-+]?\\d{1,3})?");
 
-    private static final Pattern GROUPED = Pattern.compile("[-+]?\\d{1,3}(\\D\\d{3})+");
-    private static final int LONGEST = 60;
+    private static final Pattern GROUPED_NUMBER = Pattern.compile("[-+]?\\d{1,3}(\\D\\d{3})+");
+    private static final int MAX_NUMBER_LENGTH = 60;
 
     /// Infers the decimal separator from the numbers of a file.
     ///
@@ -53,14 +53,14 @@ record DecimalSeparator(char mark, boolean isCertain) {
         } else if (text.indexOf(mark) != last) {
             return other;
         }
-        return GROUPED.matcher(text).matches() && !text.startsWith("0") ? 0 : mark;
+        return GROUPED_NUMBER.matcher(text).matches() && !text.startsWith("0") ? 0 : mark;
     }
 
     /// Parses a number.
     ///
     /// @throws IllegalArgumentException if the text is not a number, or is ambiguous
     BigDecimal read(String text) {
-        if (!NUMBER.matcher(text).matches() || text.length() > LONGEST) {
+        if (!NUMBER.matcher(text).matches() || text.length() > MAX_NUMBER_LENGTH) {
             throw new IllegalArgumentException("'" + text + "' is not a number");
         }
         var compact = text.toLowerCase(Locale.ROOT).replaceAll("[\\s\\u00A0\\u202F']", "");
@@ -68,16 +68,16 @@ record DecimalSeparator(char mark, boolean isCertain) {
         var digits = exponent < 0 ? compact : compact.substring(0, exponent);
         boolean hasMark = digits.indexOf(',') >= 0 || digits.indexOf('.') >= 0;
         if (hasMark && mark == 0) {
-            throw ambiguous(text);
+            throw ambiguousNumberError(text);
         }
         char group = mark == ',' ? '.' : ',';
         int grouped = digits.lastIndexOf(group);
         if (grouped >= 0) {
             int fraction = digits.indexOf(mark);
             var whole = fraction < 0 ? digits : digits.substring(0, fraction);
-            boolean isGrouped = grouped < whole.length() && GROUPED.matcher(whole).matches();
+            boolean isGrouped = grouped < whole.length() && GROUPED_NUMBER.matcher(whole).matches();
             if (!isGrouped || !isCertain && mark(digits) == 0) {
-                throw ambiguous(text);
+                throw ambiguousNumberError(text);
             }
             digits = digits.replace(String.valueOf(group), "");
         }
@@ -98,7 +98,7 @@ record DecimalSeparator(char mark, boolean isCertain) {
         }
     }
 
-    private static IllegalArgumentException ambiguous(String text) {
+    private static IllegalArgumentException ambiguousNumberError(String text) {
         return new IllegalArgumentException(
                 "'%s' is ambiguous: the separator may mark decimals or thousands; add a unit, as in 1.234s or 1234s"
                         .formatted(text));

@@ -29,9 +29,10 @@ import java.util.stream.IntStream;
 public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
 
     /// The most distinct values that are kept. Values are rounded to fewer digits until they fit.
-    static final int MOST_VALUES = 20_000;
+    static final int MAX_DISTINCT_VALUES = 20_000;
 
-    private static final Pattern CALL = Pattern.compile("\\s*empirical\\s*\\((.*)\\)\\s*");
+    private static final Pattern EMPIRICAL_CALL =
+            Pattern.compile("\\s*empirical\\s*\\((.*)\\)\\s*");
     private static final Pattern FILE =
             Pattern.compile("file\\s*=.*|.*\\.\\p{Alpha}\\w*|.*[/\\\\].*");
     private static final List<String> OPTIONS =
@@ -39,23 +40,23 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
 
     /// A reply line of `ping` in any language: it has `ttl=`, or the English `time`. Duplicate
     /// replies are excluded.
-    private static final Pattern PING =
+    private static final Pattern PING_REPLY =
             Pattern.compile(
                     "(?im)^(?!.*DUP!)(?=.*\\b(?:ttl=|time[=<]))"
                             + ".*?[=<]\\s*(\\d+(?:[.,]\\d+)?)\\s*ms\\b");
 
     /// The number of leading characters from which the file's format is detected.
-    private static final int BEGINNING = 20_000;
+    private static final int FORMAT_DETECTION_CHARS = 20_000;
 
     /// Whether a value is a distribution in a file.
     static boolean isFile(Yaml node) {
         return node instanceof Scalar scalar
-                && CALL.matcher(scalar.text()).matches()
+                && EMPIRICAL_CALL.matcher(scalar.text()).matches()
                 && FILE.matcher(arguments(scalar.text()).getFirst()).matches();
     }
 
     private static List<String> arguments(String text) {
-        var call = CALL.matcher(text);
+        var call = EMPIRICAL_CALL.matcher(text);
         return call.matches()
                 ? Arrays.stream(call.group(1).split(",", -1)).map(String::strip).toList()
                 : List.of();
@@ -73,7 +74,7 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
             return Optional.empty();
         }
         try {
-            return Optional.of(distribution(values(input.get(), options)));
+            return Optional.of(distribution(readLatencyCounts(input.get(), options)));
         } catch (IllegalArgumentException e) {
             problems.add(named.place(), input.get().name() + ": " + e.getMessage());
             return Optional.empty();
@@ -88,10 +89,10 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     public Optional<double[]> times(
             Place named, String file, Optional<String> rows, Map<String, String> options) {
         return inputs.read(named, file, Optional.ofNullable(options.get("encoding")))
-                .map(input -> rows.map(text -> only(text, input)).orElse(input))
+                .map(input -> rows.map(text -> keepLinesContaining(text, input)).orElse(input))
                 .map(input -> {
                     try {
-                        return values(input, options).entrySet().stream()
+                        return readLatencyCounts(input, options).entrySet().stream()
                                 .flatMapToDouble(entry ->
                                         DoubleStream.generate(entry.getKey()::doubleValue)
                                                 .limit(entry.getValue()))
@@ -103,7 +104,7 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     }
 
     /// Keeps the header line and the lines that contain a text.
-    private static Input only(String text, Input input) {
+    private static Input keepLinesContaining(String text, Input input) {
         var lines = input.text().lines().toList();
         var kept =
                 IntStream.range(0, lines.size())
@@ -114,7 +115,7 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
             throw new IllegalArgumentException(
                     "%s: no line contains '%s'".formatted(input.name(), text));
         }
-        return new Input(input.name(), input.bytes(), kept, input.isLegacy());
+        return new Input(input.name(), input.bytes(), kept, input.hasUnknownEncoding());
     }
 
     /// Parses the arguments of `empirical(…)`, or reports a problem and returns an empty map.
@@ -138,15 +139,17 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
         return options;
     }
 
-    private SortedMap<BigDecimal, Long> values(Input input, Map<String, String> options) {
+    private SortedMap<BigDecimal, Long> readLatencyCounts(
+            Input input, Map<String, String> options) {
         var unit = unit(options);
-        var beginning = input.text().substring(0, Math.min(BEGINNING, input.text().length()));
-        if (IntervalLog.isOne(input, beginning)) {
+        var beginning =
+                input.text().substring(0, Math.min(FORMAT_DETECTION_CHARS, input.text().length()));
+        if (IntervalLog.isIntervalLog(input, beginning)) {
             return new IntervalLog(inputs, input, unit, Optional.ofNullable(options.get("tag")))
                     .read();
         }
-        return PING.matcher(beginning).find()
-                ? ping(input)
+        return PING_REPLY.matcher(beginning).find()
+                ? readPingOutput(input)
                 : new CsvLatencyReader(
                                 inputs, input, unit, Optional.ofNullable(options.get("column")))
                         .read();
@@ -154,7 +157,7 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
 
     private static Optional<TimeUnit> unit(Map<String, String> options) {
         var unit = Optional.ofNullable(options.get("unit"));
-        var known = unit.flatMap(TimeUnit::in).or(() -> unit.flatMap(TimeUnit::ofLength));
+        var known = unit.flatMap(TimeUnit::in).or(() -> unit.flatMap(TimeUnit::ofDurationWord));
         if (unit.isPresent() && known.isEmpty()) {
             throw new IllegalArgumentException(
                     "unknown unit '%s'; known: ns, us, ms, s, min".formatted(unit.get()));
@@ -163,15 +166,16 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     }
 
     /// Reads one-way latencies, by halving the round-trip times of `ping`.
-    private SortedMap<BigDecimal, Long> ping(Input input) {
+    private SortedMap<BigDecimal, Long> readPingOutput(Input input) {
         var counts = new TreeMap<BigDecimal, Long>();
-        PING.matcher(input.text())
+        PING_REPLY
+                .matcher(input.text())
                 .results()
                 .map(line -> new BigDecimal(line.group(1).replace(',', '.')))
                 .forEach(millis ->
                         counts.merge(
                                 millis.movePointRight(6).divide(BigDecimal.TWO), 1L, Long::sum));
-        inputs.remarks()
+        inputs.noteListener()
                 .accept(
                         "%s: ping measures round trips, so each time is halved (%s)"
                                 .formatted(
@@ -187,7 +191,7 @@ public record EmpiricalDistributionReader(DataFiles inputs, Problems problems) {
     /// The distribution of values, to the nanosecond.
     private static Distribution distribution(SortedMap<BigDecimal, Long> counts) {
         var kept = rounded(counts, 18);
-        for (int digits = 6; kept.size() > MOST_VALUES; digits--) {
+        for (int digits = 6; kept.size() > MAX_DISTINCT_VALUES; digits--) {
             kept = rounded(counts, digits);
         }
         return kept.values().stream().allMatch(count -> count == 1)

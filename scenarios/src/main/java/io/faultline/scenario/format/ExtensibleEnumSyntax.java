@@ -16,7 +16,7 @@ import java.util.Locale;
 /// The scenario-file syntax of values that are either a built-in constant or user-defined: message
 /// types (`heartbeat` or `own.Vote`) and node roles (`coordinator` or `com.acme.Leader`).
 final class ExtensibleEnumSyntax {
-    private static final String OWN = Own.KEY + ".";
+    private static final String CUSTOM_PREFIX = Own.KEY + ".";
 
     private ExtensibleEnumSyntax() {}
 
@@ -26,7 +26,7 @@ final class ExtensibleEnumSyntax {
                     "a message kind",
                     pattern(MessageKind.class, "own\\.\\S+"),
                     "heartbeat",
-                    ExtensibleEnumSyntax::messages,
+                    ExtensibleEnumSyntax::parseMessageType,
                     type -> type instanceof MessageKind kind ? Kind.name(kind) : type.toString());
 
     static final Syntax<NodeRole> ROLE =
@@ -35,7 +35,7 @@ final class ExtensibleEnumSyntax {
                     "a role",
                     pattern(Role.class, "[a-z][a-z0-9-]*|([A-Za-z_][A-Za-z0-9_]*\\.)+[A-Z].*"),
                     "coordinator",
-                    ExtensibleEnumSyntax::role,
+                    ExtensibleEnumSyntax::parseRole,
                     role ->
                             switch (role) {
                                 case Role known -> Kind.name(known);
@@ -47,11 +47,11 @@ final class ExtensibleEnumSyntax {
         return String.join("|", Scalars.constants(constants)) + "|" + own;
     }
 
-    private static MessageType messages(String text) {
-        if (!text.startsWith(OWN)) {
+    private static MessageType parseMessageType(String text) {
+        if (!text.startsWith(CUSTOM_PREFIX)) {
             return (MessageKind) Scalars.constant(MessageKind.class, text);
         }
-        var name = text.substring(OWN.length());
+        var name = text.substring(CUSTOM_PREFIX.length());
         if (name.isBlank()) {
             throw new IllegalArgumentException(
                     "'" + text + "' must include the message name, as in own.Vote");
@@ -59,7 +59,7 @@ final class ExtensibleEnumSyntax {
         return new OwnMessages(name);
     }
 
-    private static NodeRole role(String text) {
+    private static NodeRole parseRole(String text) {
         return Own.isMeant(text)
                 ? Own.named(OwnRole.class, text)
                 : isKnown(text) ? (Role) Scalars.constant(Role.class, text) : new NamedRole(text);

@@ -7,12 +7,12 @@ import java.util.Optional;
 /// lets older files keep their meaning when settings are added or defaults change.
 ///
 /// @param name the version as files declare it
-/// @param today the newest version, which the settings records describe
-/// @param former the differences from the newest version
-public record FormatVersion(String name, String today, List<FormerDefault> former) {
+/// @param newestName the newest version, which the settings records describe
+/// @param formerDefaults the differences from the newest version
+public record FormatVersion(String name, String newestName, List<FormerDefault> formerDefaults) {
 
     public FormatVersion {
-        former = List.copyOf(former);
+        formerDefaults = List.copyOf(formerDefaults);
     }
 
     /// The newest or only version of a format.
@@ -21,22 +21,22 @@ public record FormatVersion(String name, String today, List<FormerDefault> forme
     }
 
     public boolean isNewest() {
-        return name.equals(today);
+        return name.equals(newestName);
     }
 
-    Optional<FormerDefault> former(Component component) {
-        return former.isEmpty()
+    Optional<FormerDefault> formerDefaults(Component component) {
+        return formerDefaults.isEmpty()
                 ? Optional.empty()
-                : former.stream().filter(row -> row.isOf(component)).findFirst();
+                : formerDefaults.stream().filter(row -> row.appliesTo(component)).findFirst();
     }
 
     /// Whether files of this version may give a setting.
-    boolean has(Component component) {
-        return former(component).filter(FormerDefault::isNew).isEmpty();
+    boolean supportsSetting(Component component) {
+        return formerDefaults(component).filter(FormerDefault::isNew).isEmpty();
     }
 
     /// A setting's default in this version, in file syntax; empty if it has none.
-    String byDefault(Component component) {
-        return former(component).map(FormerDefault::value).orElse(component.byDefault());
+    String defaultValue(Component component) {
+        return formerDefaults(component).map(FormerDefault::value).orElse(component.byDefault());
     }
 }

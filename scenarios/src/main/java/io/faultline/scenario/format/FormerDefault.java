@@ -29,7 +29,7 @@ public record FormerDefault(
         return added(record, key, "");
     }
 
-    boolean isOf(Component component) {
+    boolean appliesTo(Component component) {
         return component.owner() == record && component.name().equals(key);
     }
 }

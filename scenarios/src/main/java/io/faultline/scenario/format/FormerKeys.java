@@ -18,12 +18,12 @@ import java.util.Optional;
 public record FormerKeys(Class<? extends Record> root) {
 
     /// The path with the setting's current key. Any other path is returned unchanged.
-    public String current(String path) {
-        return spellings(path).getFirst();
+    public String currentPath(String path) {
+        return equivalentPaths(path).getFirst();
     }
 
     /// All paths that mean the same setting, the current one first.
-    public List<String> spellings(String path) {
+    public List<String> equivalentPaths(String path) {
         var parent = path.substring(0, path.lastIndexOf('.') + 1);
         return component(root, path)
                 .filter(it -> !it.formerly().isEmpty())
@@ -47,17 +47,19 @@ public record FormerKeys(Class<? extends Record> root) {
 
     /// Replaces the former keys of a mapping with the current ones, keeping their positions.
     /// Reports a setting that is given under both keys.
-    static Mapping renamed(Mapping mapping, List<Component> components, Problems problems) {
+    static Mapping renameFormerKeys(
+            Mapping mapping, List<Component> components, Problems problems) {
         var renamed = mapping;
         for (var component : components) {
             if (!component.formerly().isEmpty()) {
-                renamed = renamed(renamed, component, problems);
+                renamed = renameFormerKeys(renamed, component, problems);
             }
         }
         return renamed;
     }
 
-    private static Mapping renamed(Mapping mapping, Component component, Problems problems) {
+    private static Mapping renameFormerKeys(
+            Mapping mapping, Component component, Problems problems) {
         var entries = new ArrayList<Entry>();
         for (var entry : mapping.entries()) {
             if (!entry.name().equals(component.formerly())) {

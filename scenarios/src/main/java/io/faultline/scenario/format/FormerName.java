@@ -43,7 +43,7 @@ sealed interface FormerName {
     record ViewQuorumRestored(int active, int total) implements FormerName {}
 
     /// Resolves an alias to its current kind. Any other kind is returned unchanged.
-    static Class<?> meant(Class<?> kind) {
+    static Class<?> resolveAlias(Class<?> kind) {
         var means = kind.getAnnotation(Means.class);
         return means == null ? kind : means.value();
     }

@@ -27,9 +27,9 @@ import java.util.regex.Pattern;
 /// and incomplete intervals are skipped and reported.
 ///
 /// @param unit the unit of the values, if the scenario specifies it
-/// @param wanted the tag of the intervals to merge; empty for the untagged ones
+/// @param requestedTag the tag of the intervals to merge; empty for the untagged ones
 record IntervalLog(
-        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
+        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> requestedTag) {
 
     /// An interval ends with its histogram, and every encoding begins with these letters.
     private static final Pattern INTERVAL =
@@ -38,36 +38,36 @@ record IntervalLog(
     private static final Pattern TAG = Pattern.compile("[\\s\"]*Tag=([^,]*),.*");
 
     /// Lines to ignore: blank lines, comments and the column header.
-    private static final Pattern ASIDE =
+    private static final Pattern IGNORED_LINE =
             Pattern.compile("[\\s,;\"]*(#.*|StartTimestamp\\b.*)?", Pattern.DOTALL);
 
-    private static final Pattern BEGINNING =
+    private static final Pattern LOG_HEADER =
             Pattern.compile(
                     "(?m)^[\\s\"]*(#\\[Histogram log format"
                             + " version|StartTimestamp\"?[,;]\"?Interval)");
 
-    private static final String OWN = "[Logged by faultline ";
+    private static final String FAULTLINE_MARKER = "[Logged by faultline ";
 
     /// Whether a file is such a log, by its name or by how it begins.
-    static boolean isOne(Input input, String beginning) {
+    static boolean isIntervalLog(Input input, String beginning) {
         return input.name().toLowerCase(Locale.ROOT).endsWith(".hlog")
-                || BEGINNING.matcher(beginning).find();
+                || LOG_HEADER.matcher(beginning).find();
     }
 
     /// Returns the count of each latency, in nanoseconds.
     ///
     /// @throws IllegalArgumentException if the log has no usable values, or no valid unit
     SortedMap<BigDecimal, Long> read() {
-        var counted = counted();
+        var counted = valueUnit();
         var counts = new TreeMap<BigDecimal, Long>();
         var tags = new TreeSet<String>();
         var broken = new ArrayList<Integer>();
         var lines = input.text().split("\r\n|\n|\r", -1);
         for (int i = 0; i < lines.length; i++) {
-            if (ASIDE.matcher(lines[i]).matches()) {
+            if (IGNORED_LINE.matcher(lines[i]).matches()) {
                 continue;
             }
-            var interval = interval(lines[i]);
+            var interval = decodeInterval(lines[i]);
             if (interval.isEmpty()) {
                 broken.add(i + 1);
                 continue;
@@ -75,23 +75,26 @@ record IntervalLog(
             var tag = TAG.matcher(lines[i]);
             var found = tag.matches() ? tag.group(1) : "";
             tags.add(found);
-            if (HistogramLogs.tag(found).equals(HistogramLogs.tag(wanted.orElse("")))) {
-                count(interval.get(), counted, counts);
+            if (HistogramLogs.tag(found).equals(HistogramLogs.tag(requestedTag.orElse("")))) {
+                addCounts(interval.get(), counted, counts);
             }
         }
         if (counts.isEmpty()) {
             throw new IllegalArgumentException(whyEmpty(tags, broken));
         }
         if (!broken.isEmpty()) {
-            inputs.remarks()
+            inputs.noteListener()
                     .accept(
                             "%s: skipped line %s%s: not a complete interval"
-                                    .formatted(input.name(), broken.getFirst(), more(broken)));
+                                    .formatted(
+                                            input.name(),
+                                            broken.getFirst(),
+                                            moreLinesSuffix(broken)));
         }
         return counts;
     }
 
-    private static String more(ArrayList<Integer> broken) {
+    private static String moreLinesSuffix(ArrayList<Integer> broken) {
         int more = broken.size() - 1;
         return more == 0 ? "" : " and " + Quantity.count(more, "more line");
     }
@@ -100,7 +103,7 @@ record IntervalLog(
         if (!tags.stream().allMatch(String::isEmpty)) {
             return "has no values %s; its tags are %s; choose one with tag="
                     .formatted(
-                            wanted.map(tag -> "with the tag " + tag).orElse("without a tag"),
+                            requestedTag.map(tag -> "with the tag " + tag).orElse("without a tag"),
                             Names.listed(tags));
         }
         return tags.isEmpty() && !broken.isEmpty()
@@ -109,8 +112,8 @@ record IntervalLog(
                 : "has no values";
     }
 
-    private TimeUnit counted() {
-        boolean isOurs = input.text().contains(OWN);
+    private TimeUnit valueUnit() {
+        boolean isOurs = input.text().contains(FAULTLINE_MARKER);
         if (isOurs && unit.filter(it -> it != TimeUnit.NS).isPresent()) {
             throw new IllegalArgumentException(
                     "is a Faultline log, which is in nanoseconds, but the scenario says %s;"
@@ -125,7 +128,7 @@ record IntervalLog(
     }
 
     /// Decodes a line; empty if it is not a complete interval.
-    private static Optional<EncodableHistogram> interval(String line) {
+    private static Optional<EncodableHistogram> decodeInterval(String line) {
         var interval = INTERVAL.matcher(line);
         if (!interval.matches()) {
             return Optional.empty();
@@ -139,7 +142,7 @@ record IntervalLog(
         }
     }
 
-    private static void count(
+    private static void addCounts(
             EncodableHistogram histogram, TimeUnit unit, Map<BigDecimal, Long> counts) {
         switch (histogram) {
             case AbstractHistogram whole ->

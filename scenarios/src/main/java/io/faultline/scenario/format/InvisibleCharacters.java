@@ -10,30 +10,35 @@ import java.util.regex.Pattern;
 /// @param lines the lines of the file
 record InvisibleCharacters(String file, String[] lines) {
 
-    private static final String BLANK =
+    private static final String CHARACTER_CLASS =
             "[\\u00A0\\u00AD\\u1680\\u2000-\\u200D\\u202F\\u205F\\u2060\\u3000\\uFEFF]";
 
-    private static final Pattern ANY = Pattern.compile(BLANK);
-    private static final Pattern ENDS = Pattern.compile("^" + BLANK + "+|" + BLANK + "+$");
+    private static final Pattern ANYWHERE = Pattern.compile(CHARACTER_CLASS);
+    private static final Pattern LEADING_OR_TRAILING =
+            Pattern.compile("^" + CHARACTER_CLASS + "+|" + CHARACTER_CLASS + "+$");
 
     /// Matches where YAML needs a space: before a key or an item, and after a colon or dash.
-    private static final Pattern NEEDED =
+    private static final Pattern WHERE_SPACE_REQUIRED =
             Pattern.compile(
-                    "^[\\s-]*(" + BLANK + ")|(?:^[\\s-]*|[{,]\\s*)[a-z][\\w.-]*:(" + BLANK + ")");
+                    "^[\\s-]*("
+                            + CHARACTER_CLASS
+                            + ")|(?:^[\\s-]*|[{,]\\s*)[a-z][\\w.-]*:("
+                            + CHARACTER_CLASS
+                            + ")");
 
-    static boolean isIn(String text) {
-        return ANY.matcher(text).find();
+    static boolean occursIn(String text) {
+        return ANYWHERE.matcher(text).find();
     }
 
     /// Removes these characters from both ends of a text.
     static String stripped(String text) {
-        return ENDS.matcher(text).replaceAll("");
+        return LEADING_OR_TRAILING.matcher(text).replaceAll("");
     }
 
     /// The first such character in a position where YAML needs a space.
     Optional<Place> first() {
         for (int line = 1; line <= lines.length; line++) {
-            var found = in(line);
+            var found = findInLine(line);
             if (found.isPresent()) {
                 return found;
             }
@@ -44,8 +49,8 @@ record InvisibleCharacters(String file, String[] lines) {
     /// The character that turned a key into part of a value, or into a key of another mapping.
     ///
     /// @param place the position of an unquoted scalar
-    Optional<Place> at(Place place, String text) {
-        return in(place.line())
+    Optional<Place> findAt(Place place, String text) {
+        return findInLine(place.line())
                 .filter(blank -> blank.column() >= place.column())
                 .filter(blank -> blank.column() <= place.column() + text.length())
                 .filter(blank ->
@@ -53,8 +58,8 @@ record InvisibleCharacters(String file, String[] lines) {
                                 || lines[place.line() - 1].indexOf(':', blank.column()) >= 0);
     }
 
-    private Optional<Place> in(int line) {
-        var found = NEEDED.matcher(lines[line - 1]);
+    private Optional<Place> findInLine(int line) {
+        var found = WHERE_SPACE_REQUIRED.matcher(lines[line - 1]);
         if (!found.find()) {
             return Optional.empty();
         }

@@ -240,7 +240,7 @@ public final class JsonSchema {
         var conditions = new ArrayList<Object>();
         Object others = false;
         for (var component : components) {
-            if (!version.has(component)) {
+            if (!version.supportsSetting(component)) {
                 continue;
             }
             if (component.hasOthers()) {
@@ -272,7 +272,7 @@ public final class JsonSchema {
                 file.putAll(typeOf(TableFile.class));
                 properties.put(component.table(), file);
             }
-            if (version.byDefault(component).isEmpty() && !component.mayBeAbsent()) {
+            if (version.defaultValue(component).isEmpty() && !component.mayBeAbsent()) {
                 required.add(component.name());
             }
         }
@@ -311,9 +311,9 @@ public final class JsonSchema {
                         : typeOf(component.type());
         property.putAll(
                 component.mayBeUnlimited()
-                        ? object("anyOf", List.of(type, object("enum", List.of(Unlimited.WORD))))
+                        ? object("anyOf", List.of(type, object("enum", List.of(Unlimited.KEYWORD))))
                         : type);
-        var byDefault = version.byDefault(component);
+        var byDefault = version.defaultValue(component);
         if (!byDefault.isEmpty()) {
             property.put("default", standard(byDefault));
         }

@@ -25,15 +25,15 @@ public final class LatencyMatrixReader {
 
     private final DataFiles inputs;
     private final Problems problems;
-    private final List<String> places;
-    private final Map<String, String> known = new HashMap<>(); // never iterated
+    private final List<String> regions;
+    private final Map<String, String> regionsByNormalisedName = new HashMap<>(); // never iterated
 
-    /// @param places the scenario's regions
-    public LatencyMatrixReader(DataFiles inputs, Problems problems, List<String> places) {
+    /// @param regions the scenario's regions
+    public LatencyMatrixReader(DataFiles inputs, Problems problems, List<String> regions) {
         this.inputs = inputs;
         this.problems = problems;
-        this.places = places;
-        places.forEach(place -> known.putIfAbsent(plain(place), place));
+        this.regions = regions;
+        regions.forEach(place -> regionsByNormalisedName.putIfAbsent(normaliseName(place), place));
     }
 
     /// The settings of a matrix file. A scenario may give just the file name.
@@ -69,7 +69,7 @@ public final class LatencyMatrixReader {
                 problems.add(
                         named,
                         "%s has no header row of region names; this scenario's regions are %s"
-                                .formatted(input.name(), Names.listed(places)));
+                                .formatted(input.name(), Names.listed(regions)));
                 return Optional.empty();
             }
             return Optional.of(rows(input, csv.get(), file, named));
@@ -80,7 +80,9 @@ public final class LatencyMatrixReader {
     }
 
     private boolean isHeader(List<Scalar> cells) {
-        return cells.stream().skip(1).anyMatch(cell -> known.containsKey(plain(cell.text())));
+        return cells.stream()
+                .skip(1)
+                .anyMatch(cell -> regionsByNormalisedName.containsKey(normaliseName(cell.text())));
     }
 
     private Mapping rows(Input input, Csv csv, MatrixFile file, Place named) {
@@ -100,12 +102,14 @@ public final class LatencyMatrixReader {
         var columns = new ArrayList<Optional<Scalar>>();
         for (var name : csv.header()) {
             boolean isCorner = columns.size() == names;
-            columns.add(isCorner ? Optional.empty() : place(name, others));
+            columns.add(isCorner ? Optional.empty() : findRegion(name, others));
         }
         int unmeasured = 0;
         for (var row : csv.rows()) {
             var from =
-                    names < row.size() ? place(row.get(names), others) : Optional.<Scalar>empty();
+                    names < row.size()
+                            ? findRegion(row.get(names), others)
+                            : Optional.<Scalar>empty();
             if (from.isEmpty()) {
                 continue;
             }
@@ -120,7 +124,7 @@ public final class LatencyMatrixReader {
                     continue;
                 }
                 if (TimeParser.number(cell.text()).isEmpty()
-                        && known.containsKey(plain(cell.text()))) {
+                        && regionsByNormalisedName.containsKey(normaliseName(cell.text()))) {
                     throw new IllegalArgumentException(
                             "line %s names two regions, '%s' and '%s'; a matrix must have a row and a column"
                                             .formatted(
@@ -141,9 +145,9 @@ public final class LatencyMatrixReader {
         if (seen.isEmpty()) {
             throw new IllegalArgumentException(
                     "no row begins with a region name; this scenario's regions are "
-                            + Names.listed(places));
+                            + Names.listed(regions));
         }
-        remark(input, seen, others, unmeasured);
+        reportCoverage(input, seen, others, unmeasured);
         return new Mapping(named, rows);
     }
 
@@ -153,7 +157,9 @@ public final class LatencyMatrixReader {
             int at = i;
             if (csv.rows().stream()
                     .anyMatch(row ->
-                            at < row.size() && known.containsKey(plain(row.get(at).text())))) {
+                            at < row.size()
+                                    && regionsByNormalisedName.containsKey(
+                                            normaliseName(row.get(at).text())))) {
                 return i;
             }
         }
@@ -173,9 +179,9 @@ public final class LatencyMatrixReader {
     /// @param seen the regions that have a row
     /// @param others the names in the file that match no region
     /// @param unmeasured the number of pairs with a round trip of 0
-    private void remark(Input input, Set<String> seen, Set<String> others, int unmeasured) {
+    private void reportCoverage(Input input, Set<String> seen, Set<String> others, int unmeasured) {
         if (!others.isEmpty()) {
-            inputs.remarks()
+            inputs.noteListener()
                     .accept(
                             "%s: %s in the file %s not in this scenario"
                                     .formatted(
@@ -183,13 +189,13 @@ public final class LatencyMatrixReader {
                                             Quantity.count(others.size(), "region"),
                                             others.size() == 1 ? "is" : "are"));
         }
-        var missing = places.stream().filter(place -> !seen.contains(place)).toList();
+        var missing = regions.stream().filter(place -> !seen.contains(place)).toList();
         if (!missing.isEmpty()) {
-            inputs.remarks()
+            inputs.noteListener()
                     .accept("%s: has no row for %s".formatted(input.name(), Names.listed(missing)));
         }
         if (unmeasured > 0) {
-            inputs.remarks()
+            inputs.noteListener()
                     .accept(
                             "%s: %s with a round trip of 0 %s as not measured"
                                     .formatted(
@@ -203,8 +209,8 @@ public final class LatencyMatrixReader {
     /// Unicode normalization.
     ///
     /// @param others receives the name if no region matches
-    private Optional<Scalar> place(Scalar name, Set<String> others) {
-        var place = known.get(plain(name.text()));
+    private Optional<Scalar> findRegion(Scalar name, Set<String> others) {
+        var place = regionsByNormalisedName.get(normaliseName(name.text()));
         if (place == null && !name.text().isEmpty()) {
             others.add(name.text());
         }
@@ -212,7 +218,7 @@ public final class LatencyMatrixReader {
                 .map(text -> new Scalar(name.place(), text, Yaml.Type.TEXT));
     }
 
-    private static String plain(String name) {
+    private static String normaliseName(String name) {
         return Normalizer.normalize(name, Normalizer.Form.NFKC)
                 .strip()
                 .replaceAll("\\s+", " ")
@@ -227,7 +233,7 @@ public final class LatencyMatrixReader {
                             + " unit: ms }");
         }
         try {
-            var time = TimeParser.print(times.length(cell.text()));
+            var time = TimeParser.formatDuration(times.parseDuration(cell.text()));
             return Optional.of(new Scalar(cell.place(), time, Yaml.Type.TEXT));
         } catch (IllegalArgumentException e) {
             problems.add(cell.place(), e.getMessage());

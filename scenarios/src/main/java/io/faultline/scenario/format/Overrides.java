@@ -74,7 +74,7 @@ public final class Overrides {
             problems.add(place, "unknown setting '%s'%s".formatted(path, Names.known(path, known)));
             return root;
         }
-        var overrides = new Overrides(place, formerKeys::spellings, problems);
+        var overrides = new Overrides(place, formerKeys::equivalentPaths, problems);
         var steps = overrides.steps(whole);
         return steps.isEmpty() || value == null
                 ? root

@@ -52,12 +52,12 @@ public record Pattern<T>(Class<? extends T> kind, Map<String, Object> values) {
     public boolean matches(Observation what, String actor, Optional<String> by) {
         return isAskedFor(what, by)
                 && by.map(actor::equals).orElse(true)
-                && matches(Aside.open(what));
+                && matches(Aside.unwrap(what));
     }
 
     /// Whether something that was observed in a run is of this kind, whatever its values.
     public boolean isOfKind(Observation what, Optional<String> by) {
-        return isAskedFor(what, by) && meant().isInstance(Aside.open(what));
+        return isAskedFor(what, by) && meant().isInstance(Aside.unwrap(what));
     }
 
     private boolean isAskedFor(Observation what, Optional<String> by) {
@@ -67,7 +67,7 @@ public record Pattern<T>(Class<? extends T> kind, Map<String, Object> values) {
 
     /// The kind of the observations that it matches, by whatever name the file calls it.
     public Class<?> meant() {
-        return FormerName.meant(kind);
+        return FormerName.resolveAlias(kind);
     }
 
     /// How many of the values a record of this kind has.

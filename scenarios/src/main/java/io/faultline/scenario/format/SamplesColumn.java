@@ -17,18 +17,18 @@ import java.util.stream.IntStream;
 record SamplesColumn(
         List<String> names, List<List<String>> rows, int columns, Optional<TimeUnit> unit) {
 
-    private static final Pattern MOMENT =
+    private static final Pattern TIMESTAMP_NAME =
             Pattern.compile(
                     "\\b(time ?stamp|ts|epoch|date|date ?time|unix ?time|start ?time|end"
                             + " ?time)\\b");
 
-    private static final Pattern LATENCY =
+    private static final Pattern LATENCY_NAME =
             Pattern.compile(
                     "latency|latencies|rtt|round"
                             + " ?trip|delay|duration|elapsed|response|took|lag|ping");
 
     /// A Unix timestamp from 2001 to 2039, in seconds, milliseconds, microseconds or nanoseconds.
-    private static final Pattern SINCE_1970 =
+    private static final Pattern UNIX_TIMESTAMP =
             Pattern.compile("(1\\d|2[01])\\d{8}(\\d{3}){0,3}([.,]\\d+)?");
 
     /// The position of a column; -1 if there is none. Letter case and blanks matter only if columns
@@ -52,31 +52,32 @@ record SamplesColumn(
                         "has no column '%s'%s"
                                 .formatted(wanted.get(), Names.known(wanted.get(), names)));
             }
-            return withLatencies(at);
+            return requireLatencies(at);
         }
         if (columns == 1) {
-            if (isCalledMoment(0)) {
-                throw noLatencies(0);
+            if (hasTimestampName(0)) {
+                throw noLatenciesError(0);
             }
-            return withLatencies(0);
+            return requireLatencies(0);
         }
-        var timed = all(i -> TimeUnit.in(name(i)).isPresent());
+        var timed = matchingColumns(i -> TimeUnit.in(name(i)).isPresent());
         var found =
                 timed.isEmpty()
-                        ? lone(all(i -> !plain(i) && has(i))).or(() -> lone(all(this::has)))
-                        : lone(timed.stream().filter(i -> !isMoment(i)).toList())
-                                .filter(this::hasNoRival);
+                        ? onlyElement(matchingColumns(i -> !hasUnitlessNumbers(i) && hasTimes(i)))
+                                .or(() -> onlyElement(matchingColumns(this::hasTimes)))
+                        : onlyElement(timed.stream().filter(i -> !isTimestampColumn(i)).toList())
+                                .filter(this::isUnambiguousChoice);
         return found.orElseThrow(() ->
                 new IllegalArgumentException(
                         "has %s columns; choose one, as in empirical(FILE,ms,column=%s)"
-                                .formatted(columns, suggested())));
+                                .formatted(columns, suggestedColumn())));
     }
 
-    private static Optional<Integer> lone(List<Integer> positions) {
+    private static Optional<Integer> onlyElement(List<Integer> positions) {
         return positions.size() == 1 ? Optional.of(positions.getFirst()) : Optional.empty();
     }
 
-    private List<Integer> all(IntPredicate which) {
+    private List<Integer> matchingColumns(IntPredicate which) {
         return IntStream.range(0, columns).filter(which).boxed().toList();
     }
 
@@ -100,23 +101,23 @@ record SamplesColumn(
     }
 
     /// Whether a column has times at all.
-    private boolean has(int column) {
+    private boolean hasTimes(int column) {
         return values(column).stream().anyMatch(text -> TimeParser.number(text).isPresent());
     }
 
     /// Whether a column has numbers without a unit.
-    private boolean plain(int column) {
+    private boolean hasUnitlessNumbers(int column) {
         return values(column).stream().anyMatch(DecimalSeparator.NUMBER.asMatchPredicate());
     }
 
-    private int withLatencies(int column) {
-        if (countsFrom1970(column)) {
-            throw noLatencies(column);
+    private int requireLatencies(int column) {
+        if (hasUnixTimestamps(column)) {
+            throw noLatenciesError(column);
         }
         return column;
     }
 
-    private IllegalArgumentException noLatencies(int column) {
+    private IllegalArgumentException noLatenciesError(int column) {
         return new IllegalArgumentException(
                 "%s contains timestamps, such as '%s', not latencies; choose"
                                 .formatted(
@@ -127,43 +128,47 @@ record SamplesColumn(
                         + " another one, as in empirical(FILE,ms,column=NAME)");
     }
 
-    private boolean isMoment(int column) {
-        return isCalledMoment(column) || countsFrom1970(column);
+    private boolean isTimestampColumn(int column) {
+        return hasTimestampName(column) || hasUnixTimestamps(column);
     }
 
-    private boolean isCalledMoment(int column) {
+    private boolean hasTimestampName(int column) {
         var words = words(name(column));
-        return MOMENT.matcher(words).find() && !LATENCY.matcher(words).find();
+        return TIMESTAMP_NAME.matcher(words).find() && !LATENCY_NAME.matcher(words).find();
     }
 
     /// Whether all values are Unix timestamps. Ten digits of nanoseconds are a latency instead.
-    private boolean countsFrom1970(int column) {
+    private boolean hasUnixTimestamps(int column) {
         boolean isFine =
                 unit.or(() -> TimeUnit.in(name(column))).filter(TimeUnit.NS::equals).isPresent();
         var values = values(column);
         return !values.isEmpty()
                 && values.stream()
                         .allMatch(text ->
-                                SINCE_1970.matcher(text).matches()
+                                UNIX_TIMESTAMP.matcher(text).matches()
                                         && !(isFine && text.matches("\\d{10}([.,]\\d+)?")));
     }
 
     /// Whether a column with a unit is the clear choice: it is named like a latency, or no other
     /// column is.
-    private boolean hasNoRival(int column) {
-        return LATENCY.matcher(words(name(column))).find()
-                || all(i -> i != column && has(i) && LATENCY.matcher(words(name(i))).find())
+    private boolean isUnambiguousChoice(int column) {
+        return LATENCY_NAME.matcher(words(name(column))).find()
+                || matchingColumns(i ->
+                                i != column
+                                        && hasTimes(i)
+                                        && LATENCY_NAME.matcher(words(name(i))).find())
                         .isEmpty();
     }
 
     /// The column to suggest in an error: one that is named like a latency, or else the last.
-    private String suggested() {
+    private String suggestedColumn() {
         var possible =
-                all(i -> !name(i).isEmpty() && has(i) && !isMoment(i)).stream()
+                matchingColumns(i -> !name(i).isEmpty() && hasTimes(i) && !isTimestampColumn(i))
+                        .stream()
                         .map(this::name)
                         .toList();
         return possible.stream()
-                .filter(name -> LATENCY.matcher(words(name)).find())
+                .filter(name -> LATENCY_NAME.matcher(words(name)).find())
                 .findFirst()
                 .orElse(
                         !possible.isEmpty()

@@ -69,8 +69,8 @@ public final class SettingLocations {
     }
 
     /// The position of a setting, or else of its nearest ancestor that the file has.
-    public Place near(String path) {
+    public Place nearestPosition(String path) {
         int end = Math.max(path.lastIndexOf('.'), path.lastIndexOf('['));
-        return of(path).orElseGet(() -> near(path.substring(0, Math.max(0, end))));
+        return of(path).orElseGet(() -> nearestPosition(path.substring(0, Math.max(0, end))));
     }
 }

@@ -15,32 +15,33 @@ import java.util.Optional;
 /// and extracts the rule from the error messages.
 final class SettingRange {
 
-    private static final List<Object> WHOLE = List.of(-1, 0, Integer.MAX_VALUE);
-    private static final List<Object> LONG = List.of(-1L, 0L, Long.MAX_VALUE);
-    private static final List<Object> DECIMAL = List.of(-1.0, 0.0, 1e300);
-    private static final List<Object> SPAN = List.of(Duration.ZERO, Duration.ofDays(10_000));
+    private static final List<Object> INT_EXTREMES = List.of(-1, 0, Integer.MAX_VALUE);
+    private static final List<Object> LONG_EXTREMES = List.of(-1L, 0L, Long.MAX_VALUE);
+    private static final List<Object> DOUBLE_EXTREMES = List.of(-1.0, 0.0, 1e300);
+    private static final List<Object> DURATION_EXTREMES =
+            List.of(Duration.ZERO, Duration.ofDays(10_000));
 
     private static final Map<Class<?>, List<Object>> EXTREMES =
             Map.of(
-                    int.class, WHOLE,
-                    Integer.class, WHOLE,
-                    long.class, LONG,
-                    Long.class, LONG,
-                    double.class, DECIMAL,
-                    Double.class, DECIMAL,
-                    Duration.class, SPAN);
+                    int.class, INT_EXTREMES,
+                    Integer.class, INT_EXTREMES,
+                    long.class, LONG_EXTREMES,
+                    Long.class, LONG_EXTREMES,
+                    double.class, DOUBLE_EXTREMES,
+                    Double.class, DOUBLE_EXTREMES,
+                    Duration.class, DURATION_EXTREMES);
 
     private SettingRange() {}
 
     /// The rules that extreme values of a component violate; empty if the record accepts them all,
     /// or if the component's type has no extremes.
     static String of(Class<?> type, Component component) {
-        var extremes = EXTREMES.get(raw(bare(component.type())));
+        var extremes = EXTREMES.get(raw(unwrapOptional(component.type())));
         var parts = Component.of(type);
         if (extremes == null) {
             return "";
         }
-        return example(type, parts)
+        return findValidArguments(type, parts)
                 .map(values -> {
                     int at = parts.indexOf(component);
                     var refusals = new LinkedHashSet<String>();
@@ -50,8 +51,8 @@ final class SettingRange {
                                 raw(component.type()) == Optional.class
                                         ? Optional.of(extreme)
                                         : extreme;
-                        refusal(type, tried)
-                                .flatMap(why -> rule(why, component.name()))
+                        constructorError(type, tried)
+                                .flatMap(why -> extractRule(why, component.name()))
                                 .ifPresent(refusals::add);
                     }
                     return String.join("; ", refusals);
@@ -59,11 +60,11 @@ final class SettingRange {
                 .orElse("");
     }
 
-    private static Type bare(Type type) {
+    private static Type unwrapOptional(Type type) {
         return raw(type) == Optional.class ? argument(type) : type;
     }
 
-    private static Optional<String> refusal(Class<?> type, Object... values) {
+    private static Optional<String> constructorError(Class<?> type, Object... values) {
         try {
             Component.make(type, values);
             return Optional.empty();
@@ -75,7 +76,7 @@ final class SettingRange {
     /// Extracts the rule from an error: `strikes must be at least 1; got 0` gives *at least 1*.
     ///
     /// A rule that depends on other settings is given without their values.
-    private static Optional<String> rule(String refusal, String name) {
+    private static Optional<String> extractRule(String refusal, String name) {
         if (!refusal.matches("(?s).*\\b" + name + "\\b.*")) {
             return Optional.empty(); // the error is about another setting
         }
@@ -88,13 +89,13 @@ final class SettingRange {
     }
 
     /// Finds constructor arguments that the record accepts, using defaults where possible.
-    private static Optional<Object[]> example(Class<?> type, List<Component> parts) {
+    private static Optional<Object[]> findValidArguments(Class<?> type, List<Component> parts) {
         for (var lists : List.of(false, true)) {
             for (var optionals : List.of(false, true)) {
                 try {
                     var values =
                             parts.stream().map(part -> value(part, lists, optionals)).toArray();
-                    if (refusal(type, values).isEmpty()) {
+                    if (constructorError(type, values).isEmpty()) {
                         return Optional.of(values);
                     }
                 } catch (IllegalStateException e) {
@@ -108,21 +109,21 @@ final class SettingRange {
     private static Object value(Component part, boolean lists, boolean optionals) {
         var raw = raw(part.type());
         boolean isNeeded = raw == Optional.class ? optionals : lists && !Scalars.isScalar(raw);
-        return part.absent().filter(_ -> !isNeeded).orElseGet(() -> any(part.type()));
+        return part.absent().filter(_ -> !isNeeded).orElseGet(() -> sampleValue(part.type()));
     }
 
     /// Any value of a type.
-    private static Object any(Type type) {
+    private static Object sampleValue(Type type) {
         var raw = raw(type);
         var syntax = Syntaxes.of(raw);
         if (syntax != null) {
             return syntax.parse().apply(syntax.example());
         } else if (raw == Optional.class) {
-            return Optional.of(any(argument(type)));
+            return Optional.of(sampleValue(argument(type)));
         } else if (raw == List.class) {
-            return List.of(any(argument(type)));
+            return List.of(sampleValue(argument(type)));
         } else if (raw == Map.class) {
-            return Map.of(any(Component.keyType(type)), any(argument(type)));
+            return Map.of(sampleValue(Component.keyType(type)), sampleValue(argument(type)));
         } else if (raw.isEnum()) {
             return raw.getEnumConstants()[0];
         } else if (raw == int.class || raw == Integer.class) {
@@ -139,20 +140,20 @@ final class SettingRange {
             return new Literal("a");
         }
         if (!raw.isRecord() && !raw.isSealed()) {
-            throw noExample(raw);
+            throw noExampleError(raw);
         }
         var kind =
                 raw.isRecord()
                         ? raw
                         : Names.kinds(raw).values().stream()
                                 .findFirst()
-                                .orElseThrow(() -> noExample(raw));
-        return example(kind, Component.of(kind))
+                                .orElseThrow(() -> noExampleError(raw));
+        return findValidArguments(kind, Component.of(kind))
                 .map(values -> Component.make(kind, values))
-                .orElseThrow(() -> noExample(raw));
+                .orElseThrow(() -> noExampleError(raw));
     }
 
-    private static IllegalStateException noExample(Class<?> type) {
+    private static IllegalStateException noExampleError(Class<?> type) {
         return new IllegalStateException("no example of " + type);
     }
 }

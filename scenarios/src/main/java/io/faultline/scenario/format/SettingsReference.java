@@ -29,7 +29,7 @@ public final class SettingsReference {
             List.of("Setting", "Type", "Default", "Range", "Meaning");
 
     /// A description that ends with its default: `…; default: none` or `… (default: none)`.
-    private static final java.util.regex.Pattern DEFAULT =
+    private static final java.util.regex.Pattern TRAILING_DEFAULT =
             java.util.regex.Pattern.compile(
                     "(?s)(.*)(?:[;.,] [Dd]efault: (.*)| \\(default: (.*)\\))");
 
@@ -40,12 +40,13 @@ public final class SettingsReference {
         }
     }
 
-    private final SequencedMap<Class<?>, Place> places = new LinkedHashMap<>();
-    private final Map<Class<?>, String> homes;
+    private final SequencedMap<Class<?>, Place> locationByType = new LinkedHashMap<>();
+    private final Map<Class<?>, String> pageByType;
 
-    /// @param homes for types that occur at several paths, the path at which each is documented
-    public SettingsReference(Map<Class<?>, String> homes) {
-        this.homes = homes;
+    /// @param pageByType for types that occur at several paths, the path at which each is
+    ///   documented
+    public SettingsReference(Map<Class<?>, String> pageByType) {
+        this.pageByType = pageByType;
     }
 
     /// Adds a type, and all types within it that are not documented yet.
@@ -53,30 +54,30 @@ public final class SettingsReference {
     /// @param page the documentation page
     /// @param path the type's path in a file, such as `topology`; empty for the whole file
     public SettingsReference with(String page, String path, Class<?> type) {
-        place(page, path, type, path.isEmpty() ? page : path);
+        assignLocation(page, path, type, path.isEmpty() ? page : path);
         return this;
     }
 
     /// The sections of a page.
-    public List<ReferenceSection> of(String page) {
-        return places.entrySet().stream()
+    public List<ReferenceSection> sectionsOf(String page) {
+        return locationByType.entrySet().stream()
                 .filter(entry -> entry.getValue().page().equals(page))
                 .map(entry -> section(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    private void place(String page, String path, Type type, String title) {
+    private void assignLocation(String page, String path, Type type, String title) {
         var raw = raw(type);
         if (raw == Optional.class || raw == List.class || raw == Map.class) {
-            place(page, path, argument(type), title);
-        } else if (!isDescribedElsewhere(raw) && homes.getOrDefault(raw, path).equals(path)) {
+            assignLocation(page, path, argument(type), title);
+        } else if (!isDescribedElsewhere(raw) && pageByType.getOrDefault(raw, path).equals(path)) {
             if (raw.isAnnotationPresent(Bare.class)) {
-                place(page, path, Component.of(raw).getFirst().type(), title);
+                assignLocation(page, path, Component.of(raw).getFirst().type(), title);
             } else if (raw.isRecord()) {
-                places.put(raw, new Place(page, title, path));
-                Component.of(raw).forEach(part -> placePart(page, path, part));
+                locationByType.put(raw, new Place(page, title, path));
+                Component.of(raw).forEach(part -> assignComponentLocation(page, path, part));
             } else {
-                placeFamily(page, path, raw, title, false);
+                assignFamilyLocation(page, path, raw, title, false);
             }
         }
     }
@@ -85,34 +86,34 @@ public final class SettingsReference {
         return Scalars.isScalar(type)
                 || type == Pattern.class
                 || type.isAnnotationPresent(Door.class)
-                || places.containsKey(type);
+                || locationByType.containsKey(type);
     }
 
-    private void placePart(String page, String path, Component part) {
+    private void assignComponentLocation(String page, String path, Component part) {
         if (part.isInline()) {
             var family = raw(part.type());
             if (!isDescribedElsewhere(family)) {
-                placeFamily(page, path, family, "kinds of " + part.family(), true);
+                assignFamilyLocation(page, path, family, "kinds of " + part.family(), true);
             }
         } else {
             var name = part.hasOthers() ? "NAME" : part.name();
             var below = path.isEmpty() ? name : path + "." + name;
-            place(page, below, part.type(), below);
+            assignLocation(page, below, part.type(), below);
         }
     }
 
     /// @param isKeyed whether the names of its kinds are keys, and not values of `kind`
-    private void placeFamily(
+    private void assignFamilyLocation(
             String page, String path, Class<?> family, String title, boolean isKeyed) {
         var kinds = Names.kinds(family);
-        if (!places.keySet().containsAll(kinds.values())) {
-            places.put(family, new Place(page, title, path));
+        if (!locationByType.keySet().containsAll(kinds.values())) {
+            locationByType.put(family, new Place(page, title, path));
         }
         kinds.forEach((name, kind) -> {
             if (Component.of(kind).isEmpty()) {
                 return;
             }
-            place(page, isKeyed ? path + "." + name : path, kind, name);
+            assignLocation(page, isKeyed ? path + "." + name : path, kind, name);
         });
     }
 
@@ -132,12 +133,12 @@ public final class SettingsReference {
                         "",
                         List.of("Kind", "Meaning"),
                         Names.kinds(type).entrySet().stream()
-                                .map(kind -> kind(kind.getKey(), kind.getValue(), place.page()))
+                                .map(kind -> kindRow(kind.getKey(), kind.getValue(), place.page()))
                                 .toList());
     }
 
-    private List<String> kind(String name, Class<?> kind, String page) {
-        var place = places.get(kind);
+    private List<String> kindRow(String name, Class<?> kind, String page) {
+        var place = locationByType.get(kind);
         return List.of(
                 place == null ? "`" + name + "`" : "[`" + name + "`](" + place.link(page) + ")",
                 definition(kind));
@@ -158,14 +159,14 @@ public final class SettingsReference {
                             "",
                             "one " + part.family() + ", with its name as the key"));
         }
-        var said = DEFAULT.matcher(part.description());
+        var said = TRAILING_DEFAULT.matcher(part.description());
         boolean saysWhatElse = part.byDefault().isEmpty() && said.matches();
         var byDefault =
                 !part.byDefault().isEmpty()
                         ? "`" + part.byDefault() + "`"
                         : saysWhatElse
                                 ? said.group(2) == null ? said.group(3) : said.group(2)
-                                : inItsPlace(part);
+                                : implicitDefault(part);
         var meaning = saysWhatElse ? said.group(1) : part.description();
         return Stream.of(
                 List.of(
@@ -173,15 +174,15 @@ public final class SettingsReference {
                         type(part.type(), page) + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
                         byDefault,
                         SettingRange.of(type, part),
-                        meaning + formerly(part) + choices(part.type())));
+                        meaning + formerKeysNote(part) + choices(part.type())));
     }
 
-    private static String formerly(Component part) {
+    private static String formerKeysNote(Component part) {
         return part.formerly().isEmpty() ? "" : " (formerly `" + part.formerly() + "`)";
     }
 
     /// The default to show if none is declared. An optional setting's description gives its own.
-    private static String inItsPlace(Component part) {
+    private static String implicitDefault(Component part) {
         return !part.mayBeAbsent() ? "required" : raw(part.type()) == Optional.class ? "" : "none";
     }
 
@@ -216,10 +217,10 @@ public final class SettingsReference {
         } else if (raw.isAnnotationPresent(Bare.class)) {
             return type(Component.of(raw).getFirst().type(), page);
         }
-        var place = places.get(raw);
+        var place = locationByType.get(raw);
         return place == null
                 ? Names.kinds(raw).entrySet().stream()
-                        .map(kind -> kind(kind.getKey(), kind.getValue(), page).getFirst())
+                        .map(kind -> kindRow(kind.getKey(), kind.getValue(), page).getFirst())
                         .collect(Collectors.joining(", "))
                 : "[" + place.title() + "](" + place.link(page) + ")";
     }
@@ -252,10 +253,10 @@ public final class SettingsReference {
         if (raw == Optional.class || raw == List.class) {
             return choices(argument(type));
         }
-        return raw.isEnum() ? meanings(raw) : "";
+        return raw.isEnum() ? constantDefinitions(raw) : "";
     }
 
-    private static String meanings(Class<?> choices) {
+    private static String constantDefinitions(Class<?> choices) {
         var lines = new ArrayList<String>();
         for (var constant : choices.getEnumConstants()) {
             var meaning = definition((Enum<?>) constant);

@@ -206,7 +206,7 @@ record Tables(DataFiles inputs, Problems problems) {
         /// What the name of a column says that its values count.
         private static Optional<TimeUnit> unitOf(Scalar name) {
             var parts = WITH_UNIT.matcher(name.text());
-            return parts.matches() ? TimeUnit.ofLength(parts.group(2)) : Optional.empty();
+            return parts.matches() ? TimeUnit.ofDurationWord(parts.group(2)) : Optional.empty();
         }
 
         private static String plain(String name) {
@@ -265,7 +265,7 @@ record Tables(DataFiles inputs, Problems problems) {
                     var cell = rows.get(i).get(at);
                     if (isMissing(cell.text())) {
                         continue;
-                    } else if (!input.isCertain(cell.text())) {
+                    } else if (!input.isReliablyDecoded(cell.text())) {
                         wrong(
                                 "encoding",
                                 cell.place(),
@@ -365,7 +365,7 @@ record Tables(DataFiles inputs, Problems problems) {
         }
 
         private void remark(String message) {
-            inputs.remarks().accept(input.name() + ": " + message);
+            inputs.noteListener().accept(input.name() + ": " + message);
         }
 
         /// Names of others become those of nodes: as the file says that names it, or in order of
@@ -524,7 +524,7 @@ record Tables(DataFiles inputs, Problems problems) {
             /// Numbers that may as well be dates are asked for.
             private void refuseDoubtful() {
                 var cells = times().toList();
-                times.doubt(cells.stream().map(Scalar::text).toList())
+                times.dateAmbiguityError(cells.stream().map(Scalar::text).toList())
                         .ifPresent(doubt ->
                                 cells.forEach(cell ->
                                         wrong("time", cell.place(), doubt.formatted(cell.text()))));
@@ -540,7 +540,7 @@ record Tables(DataFiles inputs, Problems problems) {
                     return List.of();
                 }
                 var all = moments.stream().flatMap(row -> row.values().stream()).toList();
-                boolean isDated = TimeParser.countFrom1970(all);
+                boolean isDated = TimeParser.areAbsolute(all);
                 var start = start(all, isDated);
                 int over = 0;
                 int empty = 0;
@@ -569,7 +569,7 @@ record Tables(DataFiles inputs, Problems problems) {
                                     column,
                                     new Scalar(
                                             place,
-                                            TimeParser.print(time.max(BigDecimal.ZERO)),
+                                            TimeParser.formatDuration(time.max(BigDecimal.ZERO)),
                                             Yaml.Type.TEXT));
                         }
                     }
@@ -592,7 +592,7 @@ record Tables(DataFiles inputs, Problems problems) {
                 row.forEach((column, cell) -> {
                     if (column.isTime()) {
                         try {
-                            var time = dates.yearFirst(cell.text());
+                            var time = dates.toYearFirst(cell.text());
                             moments.put(column, counted.get(column).read(time));
                         } catch (IllegalArgumentException e) {
                             wrong("time", cell.place(), e.getMessage());
@@ -610,7 +610,7 @@ record Tables(DataFiles inputs, Problems problems) {
                 }
                 var cell = rows.get(row).get(at);
                 try {
-                    return Optional.of(timesOf(at).length(cell.text()));
+                    return Optional.of(timesOf(at).parseDuration(cell.text()));
                 } catch (IllegalArgumentException e) {
                     wrong("time", cell.place(), e.getMessage());
                     return Optional.empty();
@@ -622,17 +622,17 @@ record Tables(DataFiles inputs, Problems problems) {
                 if (file.start().isPresent()) {
                     var given = times.read(file.start().get().text());
                     var both = Stream.concat(all.stream(), Stream.of(given)).toList();
-                    if (TimeParser.countFrom1970(both) != isDated) {
+                    if (TimeParser.areAbsolute(both) != isDated) {
                         throw new IllegalArgumentException(
                                 "start must have the same format as the times in the file; got %s"
                                         .formatted(file.start().get()));
                     }
-                    return isDated ? TimeParser.epoch(given.nanos()) : given.nanos();
+                    return isDated ? TimeParser.toEpochNanos(given.nanos()) : given.nanos();
                 }
                 var first =
                         all.stream()
                                 .map(Moment::nanos)
-                                .map(TimeParser::epoch)
+                                .map(TimeParser::toEpochNanos)
                                 .min(BigDecimal::compareTo)
                                 .filter(_ -> isDated);
                 first.ifPresent(nanos ->
@@ -644,7 +644,7 @@ record Tables(DataFiles inputs, Problems problems) {
             }
 
             private static BigDecimal since(BigDecimal start, Moment moment, boolean isDated) {
-                return (isDated ? TimeParser.epoch(moment.nanos()) : moment.nanos())
+                return (isDated ? TimeParser.toEpochNanos(moment.nanos()) : moment.nanos())
                         .subtract(start);
             }
         }

@@ -26,10 +26,11 @@ import java.util.stream.Stream;
 /// own position.
 ///
 /// @param first the parser event that opens the node
-/// @param last its last event with any text: comments after a block are not part of the block
+/// @param lastEvent its last event with any text: comments after a block are not part of the block
 /// @param children the items of a list, or the alternating keys and values of a mapping
-/// @param target the anchored node, if this is an alias
-record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<TextNode> target) {
+/// @param aliasTarget the anchored node, if this is an alias
+record TextNode(
+        NodeEvent first, Event lastEvent, List<TextNode> children, Optional<TextNode> aliasTarget) {
 
     private static final Place NOWHERE = Place.whole("");
 
@@ -58,7 +59,7 @@ record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<T
                 children.add(read((NodeEvent) last, events, anchors));
                 last = events.next();
             }
-            last = collection.isFlow() ? last : children.getLast().last;
+            last = collection.isFlow() ? last : children.getLast().lastEvent;
         }
         var node = new TextNode(first, last, children, Optional.empty());
         first.getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
@@ -66,7 +67,7 @@ record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<T
     }
 
     /// The value of a key, or the item with an index such as `[0]`.
-    Optional<TextNode> below(String step) {
+    Optional<TextNode> child(String step) {
         if (first instanceof MappingStartEvent) {
             return keys().filter(i -> children.get(i).text().equals(step))
                     .mapToObj(i -> children.get(i + 1))
@@ -83,7 +84,7 @@ record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<T
 
     /// The aliases within this node that refer to the given node.
     Stream<TextNode> aliasesOf(TextNode anchored) {
-        return target.filter(it -> it.first.equals(anchored.first)).isPresent()
+        return aliasTarget.filter(it -> it.first.equals(anchored.first)).isPresent()
                 ? Stream.of(this)
                 : children.stream().flatMap(child -> child.aliasesOf(anchored));
     }
@@ -103,13 +104,13 @@ record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<T
 
     /// The text of a scalar, or of an alias of one.
     String text() {
-        return ((ScalarEvent) target.orElse(this).first).getValue();
+        return ((ScalarEvent) aliasTarget.orElse(this).first).getValue();
     }
 
     /// Its value, with all aliases resolved.
     Yaml value() {
         return switch (first) {
-            case AliasEvent _ -> target.orElseThrow().value();
+            case AliasEvent _ -> aliasTarget.orElseThrow().value();
             case ScalarEvent scalar ->
                     new Yaml.Scalar(
                             NOWHERE,

@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 /// @param unit the unit of bare numbers
 record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
 
-    private static final String FORMS =
+    private static final String TIME_SYNTAX_MESSAGE =
             "a time must be a number of seconds, a duration such as 90s or 1m30s, or a date such as"
                     + " 2005-06-21 10:54";
 
-    private static final String LENGTHS =
+    private static final String DURATION_SYNTAX_MESSAGE =
             "it must be a number or a duration such as 12.5ms or 1m30s";
 
     private static final Pattern DATE =
@@ -42,21 +42,22 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
                             + "\\s*(Z|UTC|GMT|[-+]\\d{2}(?::?\\d{2})?)?");
 
     /// A date without a time, such as `20050621`.
-    private static final Pattern DAY =
+    private static final Pattern DATE_ONLY =
             Pattern.compile("(19|20)\\d{2}(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])");
 
     /// A spreadsheet serial date (days since the end of 1899) from 1995 to 2050.
     private static final Pattern SERIAL_DATE =
             Pattern.compile("(3[5-9]|4\\d|5[0-4])\\d{3}([.,]\\d+)?");
 
-    private static final Pattern WITH_UNIT = Pattern.compile("([-+]?[\\d.,]+)\\s*(\\p{L}.*)");
+    private static final Pattern NUMBER_WITH_UNIT =
+            Pattern.compile("([-+]?[\\d.,]+)\\s*(\\p{L}.*)");
 
     /// A number with a unit in which latencies are measured.
     private static final Pattern LATENCY = Pattern.compile("([-+]?\\d[\\d.,]*)\\s*[nuµμm]?s");
 
     /// The least value, in nanoseconds, that counts as a Unix timestamp. As an offset from the
     /// start of a log, it would be over three years.
-    private static final BigDecimal EPOCH = new BigDecimal("1e17");
+    private static final BigDecimal MIN_UNIX_TIMESTAMP_NANOS = new BigDecimal("1e17");
 
     private static final BigDecimal THOUSAND = BigDecimal.valueOf(1000);
 
@@ -73,7 +74,7 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     }
 
     /// A parsed time with its origin.
-    record Moment(From from, BigDecimal nanos) {}
+    record Moment(From origin, BigDecimal nanos) {}
 
     /// Reads a time.
     ///
@@ -84,31 +85,32 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
             return date(text, date);
         }
         var compact = COMPACT_DATE.matcher(text);
-        if (compact.matches() && !isNumberOf(text, unit)) {
+        if (compact.matches() && !isPlausibleNumber(text, unit)) {
             return date(text, compact);
         }
         if (DecimalSeparator.NUMBER.matcher(text).matches()) {
             return new Moment(
                     From.START_OR_EPOCH,
-                    positive(text, decimals.read(text)).multiply(BigDecimal.valueOf(unit.nanos())));
+                    requireNonNegative(text, decimals.read(text))
+                            .multiply(BigDecimal.valueOf(unit.nanos())));
         }
-        return new Moment(From.START, withUnit(text, FORMS));
+        return new Moment(From.START, parseWithUnit(text, TIME_SYNTAX_MESSAGE));
     }
 
     /// Whether digits that look like a compact date are a plausible number in the unit. As seconds,
     /// they would be thousands of years.
-    private static boolean isNumberOf(String text, TimeUnit unit) {
+    private static boolean isPlausibleNumber(String text, TimeUnit unit) {
         int longest = unit == TimeUnit.MS ? 12 : unit.compareTo(TimeUnit.MS) < 0 ? 14 : 0;
         return text.matches("\\d+") && text.length() <= longest;
     }
 
     /// An error template, with `%s` for an example, if all numbers of a log look like dates. Single
     /// numbers may do so by coincidence, but hardly all.
-    Optional<String> doubt(Collection<String> texts) {
+    Optional<String> dateAmbiguityError(Collection<String> texts) {
         if (unit != TimeUnit.S || texts.isEmpty()) {
             return Optional.empty();
         }
-        if (texts.stream().allMatch(DAY.asMatchPredicate())) {
+        if (texts.stream().allMatch(DATE_ONLY.asMatchPredicate())) {
             return Optional.of(
                     "'%s' may be a date or a number of seconds; write 2005-06-21 or 20050621s");
         }
@@ -133,14 +135,15 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     /// Parses a duration.
     ///
     /// @throws IllegalArgumentException with a message that says how times are written
-    BigDecimal length(String text) {
+    BigDecimal parseDuration(String text) {
         return DecimalSeparator.NUMBER.matcher(text).matches()
-                ? positive(text, decimals.read(text)).multiply(BigDecimal.valueOf(unit.nanos()))
-                : withUnit(text, LENGTHS);
+                ? requireNonNegative(text, decimals.read(text))
+                        .multiply(BigDecimal.valueOf(unit.nanos()))
+                : parseWithUnit(text, DURATION_SYNTAX_MESSAGE);
     }
 
-    private BigDecimal withUnit(String text, String forms) {
-        var parts = WITH_UNIT.matcher(text);
+    private BigDecimal parseWithUnit(String text, String forms) {
+        var parts = NUMBER_WITH_UNIT.matcher(text);
         if (!parts.matches() || parts.group(2).contains(" ")) {
             throw new IllegalArgumentException("cannot parse the time '" + text + "'; " + forms);
         }
@@ -149,7 +152,7 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
         return Durations.nanos(number + parts.group(2));
     }
 
-    private static BigDecimal positive(String text, BigDecimal number) {
+    private static BigDecimal requireNonNegative(String text, BigDecimal number) {
         if (number.signum() < 0) {
             throw new IllegalArgumentException("a time must not be negative; got '" + text + "'");
         }
@@ -177,7 +180,8 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
             return new Moment(
                     zone == null ? From.DATE : From.DATE_AND_ZONE, seconds.movePointRight(9));
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a valid time; " + FORMS, e);
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid time; " + TIME_SYNTAX_MESSAGE, e);
         }
     }
 
@@ -188,8 +192,8 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     /// Whether the times of a log are absolute: dates, or numbers large enough for Unix timestamps.
     ///
     /// @throws IllegalArgumentException if the times have different origins
-    static boolean countFrom1970(Collection<Moment> moments) {
-        var kinds = moments.stream().map(Moment::from).collect(Collectors.toSet());
+    static boolean areAbsolute(Collection<Moment> moments) {
+        var kinds = moments.stream().map(Moment::origin).collect(Collectors.toSet());
         if (kinds.containsAll(Set.of(From.DATE, From.DATE_AND_ZONE))) {
             throw new IllegalArgumentException(
                     "some dates have a time zone and others do not; use one format for all");
@@ -201,13 +205,15 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
         }
         return hasDates
                 || kinds.equals(Set.of(From.START_OR_EPOCH))
-                        && moments.stream().allMatch(it -> it.nanos().compareTo(EPOCH) >= 0);
+                        && moments.stream()
+                                .allMatch(
+                                        it -> it.nanos().compareTo(MIN_UNIX_TIMESTAMP_NANOS) >= 0);
     }
 
     /// Rescales a Unix timestamp to nanoseconds, inferring its unit from its magnitude.
-    static BigDecimal epoch(BigDecimal nanos) {
+    static BigDecimal toEpochNanos(BigDecimal nanos) {
         var scaled = nanos;
-        while (scaled.compareTo(EPOCH.multiply(THOUSAND)) >= 0) {
+        while (scaled.compareTo(MIN_UNIX_TIMESTAMP_NANOS.multiply(THOUSAND)) >= 0) {
             scaled = scaled.divide(THOUSAND);
         }
         return scaled;
@@ -220,7 +226,7 @@ record TimeParser(DecimalSeparator decimals, TimeUnit unit) {
     }
 
     /// Formats a duration, rounded to nanoseconds.
-    static String print(BigDecimal nanos) {
+    static String formatDuration(BigDecimal nanos) {
         return Durations.print(nanos.setScale(0, RoundingMode.HALF_UP));
     }
 }

@@ -48,7 +48,7 @@ public enum TimeUnit {
     }
 
     /// The unit with a name, including minutes, hours and days.
-    static Optional<TimeUnit> ofLength(String word) {
+    static Optional<TimeUnit> ofDurationWord(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "min", "mins", "minute", "minutes" -> Optional.of(M);
             case "h", "hr", "hrs", "hour", "hours" -> Optional.of(H);

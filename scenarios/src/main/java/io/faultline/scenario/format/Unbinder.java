@@ -169,7 +169,8 @@ public final class Unbinder {
         var entries = new ArrayList<Entry>();
         for (var component : Component.of(record.getClass())) {
             var value = component.of(record);
-            if (!version.has(component) && component.absent().filter(value::equals).isPresent()) {
+            if (!version.supportsSetting(component)
+                    && component.absent().filter(value::equals).isPresent()) {
                 continue;
             }
             if (value instanceof Optional<?> optional) {
@@ -179,7 +180,7 @@ public final class Unbinder {
                 value = optional.get();
             }
             if (component.mayBeUnlimited() && value.equals(Integer.MAX_VALUE)) {
-                value = Unlimited.WORD;
+                value = Unlimited.KEYWORD;
             }
             if (component.hasOthers()) {
                 entries.addAll(mapping((Map<?, ?>) value).entries());

@@ -16,13 +16,13 @@ import java.util.Optional;
 public final class UnicodeText {
     private UnicodeText() {}
 
-    private static final int MOST_BYTES = 64_000_000;
+    private static final int MAX_BYTES = 64_000_000;
 
     /// The bytes of a file; empty if it exceeds the size limit.
     public static Optional<byte[]> read(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return Optional.of(in.readNBytes(MOST_BYTES + 1))
-                    .filter(bytes -> bytes.length <= MOST_BYTES);
+            return Optional.of(in.readNBytes(MAX_BYTES + 1))
+                    .filter(bytes -> bytes.length <= MAX_BYTES);
         }
     }
 
@@ -39,10 +39,10 @@ public final class UnicodeText {
     }
 
     private static Charset encoding(byte[] bytes) {
-        int first = at(bytes, 0);
-        int second = at(bytes, 1);
-        int third = at(bytes, 2);
-        int fourth = at(bytes, 3);
+        int first = unsignedByteAt(bytes, 0);
+        int second = unsignedByteAt(bytes, 1);
+        int third = unsignedByteAt(bytes, 2);
+        int fourth = unsignedByteAt(bytes, 3);
         if (first == 0 && second == 0 && (third == 0 || third == 0xFE && fourth == 0xFF)) {
             return StandardCharsets.UTF_32BE;
         } else if ((second == 0 || first == 0xFF && second == 0xFE) && third == 0 && fourth == 0) {
@@ -56,7 +56,7 @@ public final class UnicodeText {
     }
 
     /// A byte as a number from 0 to 255; -1 after the end.
-    private static int at(byte[] bytes, int index) {
+    private static int unsignedByteAt(byte[] bytes, int index) {
         return index < bytes.length ? bytes[index] & 0xFF : -1;
     }
 }

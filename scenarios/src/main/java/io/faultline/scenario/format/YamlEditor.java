@@ -22,21 +22,21 @@ public final class YamlEditor {
     /// @param value the value in YAML syntax
     public static String put(String text, String path, String value) {
         var steps = List.of(path.split("\\.|(?=\\[)"));
-        return unshared(text, steps).put(steps, value);
+        return expandAliasesOnPath(text, steps).put(steps, value);
     }
 
     /// Returns the text with a new value for an existing top-level setting.
     public static String replace(String text, String key, String value) {
-        var insertion = unshared(text, List.of(key));
-        return insertion.replaced(insertion.root.below(key).orElseThrow(), value);
+        var insertion = expandAliasesOnPath(text, List.of(key));
+        return insertion.textWithReplacement(insertion.root.child(key).orElseThrow(), value);
     }
 
     /// Expands aliases until no node on the path is an alias or the target of one.
-    private static YamlEditor unshared(String text, List<String> path) {
+    private static YamlEditor expandAliasesOnPath(String text, List<String> path) {
         var insertion = new YamlEditor(text);
         for (var alias = insertion.alias(path); alias.isPresent(); alias = insertion.alias(path)) {
             var value = YamlWriter.flow(alias.get().value());
-            insertion = new YamlEditor(insertion.replaced(alias.get(), value));
+            insertion = new YamlEditor(insertion.textWithReplacement(alias.get(), value));
         }
         return insertion;
     }
@@ -44,10 +44,10 @@ public final class YamlEditor {
     private Optional<TextNode> alias(List<String> path) {
         var node = Optional.of(root);
         for (var step : path) {
-            node = node.flatMap(parent -> parent.below(step));
+            node = node.flatMap(parent -> parent.child(step));
             var alias =
                     node.flatMap(it ->
-                            it.target().isPresent()
+                            it.aliasTarget().isPresent()
                                     ? Optional.of(it)
                                     : root.aliasesOf(it).findFirst());
             if (alias.isPresent()) {
@@ -60,7 +60,7 @@ public final class YamlEditor {
     private String put(List<String> path, String value) {
         var parent = root;
         for (int i = 0; i < path.size(); i++) {
-            var below = parent.below(path.get(i));
+            var below = parent.child(path.get(i));
             if (below.isEmpty()) {
                 return put(parent, path.subList(i, path.size()), value);
             }
@@ -72,24 +72,24 @@ public final class YamlEditor {
     /// Adds an entry to a mapping, or expands a bare kind name into a mapping with the entry.
     private String put(TextNode parent, List<String> path, String value) {
         if (parent.isScalar()) {
-            return replaced(
+            return textWithReplacement(
                     parent, "{ kind: " + parent.text() + ", " + entry(path, value, false) + " }");
         }
         var children = parent.children();
         if (children.isEmpty()) {
-            return replaced(parent, "{ " + entry(path, value, false) + " }");
+            return textWithReplacement(parent, "{ " + entry(path, value, false) + " }");
         }
         var lastKey = children.get(children.size() - 2);
-        int end = end(children.getLast());
+        int end = endOffset(children.getLast());
         var entry = entry(path, value, lastKey.isDoubleQuoted());
         if (parent.isFlow()) {
-            return replaced(end, end, ", " + entry);
+            return textWithReplacement(end, end, ", " + entry);
         }
         var newLine = text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
         int line = text.indexOf(newLine.charAt(newLine.length() - 1), end);
         int at = line < 0 ? text.length() : line + 1;
         var indent = " ".repeat(lastKey.first().getStartMark().orElseThrow().getColumn());
-        return replaced(at, at, (line < 0 ? newLine : "") + indent + entry + newLine);
+        return textWithReplacement(at, at, (line < 0 ? newLine : "") + indent + entry + newLine);
     }
 
     /// As in `recovery: { stops: all }`.
@@ -102,17 +102,18 @@ public final class YamlEditor {
         return key + ": " + (isJson && isText ? '"' + value + '"' : value);
     }
 
-    private String replaced(int from, int to, String by) {
+    private String textWithReplacement(int from, int to, String by) {
         return text.substring(0, from) + by + text.substring(to);
     }
 
-    private String replaced(TextNode node, String by) {
-        return replaced(at(node.first().getStartMark().orElseThrow()), end(node), by);
+    private String textWithReplacement(TextNode node, String by) {
+        return textWithReplacement(
+                charOffset(node.first().getStartMark().orElseThrow()), endOffset(node), by);
     }
 
     /// Where a value ends, without the line breaks after a block scalar.
-    private int end(TextNode node) {
-        int end = at(node.last().getEndMark().orElseThrow());
+    private int endOffset(TextNode node) {
+        int end = charOffset(node.lastEvent().getEndMark().orElseThrow());
         while (end > 0 && "\r\n".indexOf(text.charAt(end - 1)) >= 0) {
             end--;
         }
@@ -120,7 +121,7 @@ public final class YamlEditor {
     }
 
     /// Converts the YAML parser's code point index to a `char` offset.
-    private int at(Mark mark) {
+    private int charOffset(Mark mark) {
         return text.offsetByCodePoints(0, mark.getIndex());
     }
 }

@@ -213,11 +213,11 @@ public final class YamlReader {
             refuseTag(node);
         }
         if (node.getScalarStyle() != ScalarStyle.PLAIN
-                || !InvisibleCharacters.isIn(node.getValue())) {
+                || !InvisibleCharacters.occursIn(node.getValue())) {
             return new Scalar(place(node), node.getValue(), type.orElse(Yaml.Type.REFUSED));
         }
         var place = place(node);
-        var blank = new InvisibleCharacters(file, lines).at(place, node.getValue());
+        var blank = new InvisibleCharacters(file, lines).findAt(place, node.getValue());
         if (blank.isPresent()) {
             throw new Refused(blank.get(), InvisibleCharacters.message(blank.get()));
         }

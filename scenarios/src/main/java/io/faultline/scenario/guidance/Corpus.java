@@ -19,7 +19,7 @@ import java.util.function.ToDoubleFunction;
 final class Corpus {
 
     /// Feedback has up to three moments of a trigger; fewer on average mean that it is scarce.
-    private static final double SCARCE = 2.5;
+    private static final double SCARCITY_THRESHOLD = 2.5;
 
     /// Random times hit a scarce trigger least, so aiming at it gains most.
     private static final int SCARCE_WEIGHT = 3;
@@ -44,12 +44,12 @@ final class Corpus {
     private static final class Usage {
         private final SortedSet<String> hosts = new TreeSet<>();
         private int runs;
-        private int moments;
-        private int aims;
+        private int occurrences;
+        private int timesTargeted;
 
         /// Whether it usually occurs only once or twice in a run.
         boolean isScarce() {
-            return moments < SCARCE * runs;
+            return occurrences < SCARCITY_THRESHOLD * runs;
         }
     }
 
@@ -75,7 +75,7 @@ final class Corpus {
         for (var moment : feedback.moments()) {
             var usage = triggers.computeIfAbsent(moment.trigger(), _ -> new Usage());
             usage.hosts.add(moment.host());
-            usage.moments++;
+            usage.occurrences++;
         }
         feedback.moments().stream()
                 .map(Moment::trigger)
@@ -94,7 +94,7 @@ final class Corpus {
     /// The hosts that are known to write files.
     List<String> hostsWithFiles() {
         return triggers.entrySet().stream()
-                .filter(it -> it.getKey().source().isOfFiles())
+                .filter(it -> it.getKey().source().isFileOperation())
                 .flatMap(it -> it.getValue().hosts.stream())
                 .distinct()
                 .sorted()
@@ -127,7 +127,8 @@ final class Corpus {
             return Optional.empty();
         }
         Entry entry =
-                dice.weighted(entries, (Entry it) -> rarity(it.feedback) / (1 + it.variations));
+                dice.chooseWeighted(
+                        entries, (Entry it) -> rarity(it.feedback) / (1 + it.variations));
         entry.variations++;
         var usable =
                 entry.feedback.moments().stream()
@@ -139,7 +140,8 @@ final class Corpus {
                         it -> 1.0 / it.runs,
                         dice)
                 .map(trigger -> usable.stream().filter(it -> it.trigger().equals(trigger)).toList())
-                .map(moments -> new Branch(entry.plan, entry.feedback, dice.any(moments)));
+                .map(moments ->
+                        new Branch(entry.plan, entry.feedback, dice.chooseUniformly(moments)));
     }
 
     /// A group is chosen first, so that verbose logs do not crowd out files and sockets.
@@ -149,13 +151,14 @@ final class Corpus {
             return Optional.empty();
         }
         ToDoubleFunction<Trigger> weight =
-                it -> merit.applyAsDouble(triggers.get(it)) / (1 + triggers.get(it).aims);
+                it -> merit.applyAsDouble(triggers.get(it)) / (1 + triggers.get(it).timesTargeted);
         var groups = new LinkedHashMap<String, List<Trigger>>();
         candidates.forEach(
                 it -> groups.computeIfAbsent(it.source().group(), _ -> new ArrayList<>()).add(it));
-        var group = dice.weighted(List.copyOf(groups.values()), it -> StrictMath.sqrt(it.size()));
-        var chosen = dice.weighted(group, weight);
-        triggers.get(chosen).aims++;
+        var group =
+                dice.chooseWeighted(List.copyOf(groups.values()), it -> StrictMath.sqrt(it.size()));
+        var chosen = dice.chooseWeighted(group, weight);
+        triggers.get(chosen).timesTargeted++;
         return Optional.of(chosen);
     }
 

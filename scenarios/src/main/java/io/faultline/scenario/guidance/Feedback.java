@@ -43,7 +43,7 @@ public record Feedback(
     private static final int TRIGGERS_PER_HOST = 500;
 
     /// Lines that a host prints within this many nanoseconds are equivalent targets.
-    private static final long BURST = 200_000;
+    private static final long BURST_WINDOW_NANOS = 200_000;
 
     /// An occurrence of a trigger.
     ///
@@ -68,23 +68,25 @@ public record Feedback(
         private final Phases phases;
         private final SortedSet<Integer> features = new TreeSet<>();
         private final Map<Trigger, List<Moment>> moments = new LinkedHashMap<>();
-        private final Map<String, Life> lives = new HashMap<>(); // looked up, never iterated
+        private final Map<String, Life> processesByHost =
+                new HashMap<>(); // looked up, never iterated
 
-        private final Map<Quota, Integer> used = new HashMap<>(); // looked up, never iterated
+        private final Map<Quota, Integer> usedQuotas = new HashMap<>(); // looked up, never iterated
 
         private final SortedMap<String, Long> lastStarts = new TreeMap<>();
         private final Map<String, SortedMap<Integer, Long>> lastTimes =
                 new HashMap<>(); // never iterated
-        private final SortedSet<Integer> effective = new TreeSet<>();
+        private final SortedSet<Integer> effectiveFaults = new TreeSet<>();
         private long lastFault = -1;
 
         private record Quota(Trigger.Source source, boolean isWarmup) {}
 
         /// One process, from its start.
         private static final class Life {
-            private final Set<Trigger> reached = new HashSet<>(); // looked up, never iterated
-            private long printed = -BURST;
-            private int latest;
+            private final Set<Trigger> reachedTriggers =
+                    new HashSet<>(); // looked up, never iterated
+            private long lastPrintNanos = -BURST_WINDOW_NANOS;
+            private int lastTriggerFingerprint;
         }
 
         Reader(Phases phases) {
@@ -93,13 +95,13 @@ public record Feedback(
 
         void read(Trace.Entry entry) {
             if (entry.what() instanceof ProgramStarted) {
-                lives.remove(entry.actor());
-                lastStarts.merge(entry.actor(), inChaos(entry.time()), Math::max);
+                processesByHost.remove(entry.actor());
+                lastStarts.merge(entry.actor(), millisIntoChaos(entry.time()), Math::max);
                 return;
             }
             if (entry.what() instanceof FaultTookEffect fault) {
-                effective.add(fault.fault());
-                lastFault = Math.max(lastFault, inChaos(entry.time()));
+                effectiveFaults.add(fault.fault());
+                lastFault = Math.max(lastFault, millisIntoChaos(entry.time()));
                 return;
             }
             var host =
@@ -110,7 +112,7 @@ public record Feedback(
         }
 
         /// Milliseconds from the start of chaos; negative outside it.
-        private long inChaos(SimTime time) {
+        private long millisIntoChaos(SimTime time) {
             var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
             return at.isNegative() || at.compareTo(phases.chaos()) >= 0 ? -1 : at.toMillis();
         }
@@ -124,31 +126,32 @@ public record Feedback(
                         new TriggerReach.Host(
                                 start, List.copyOf(last.keySet()), List.copyOf(last.values())));
             });
-            return new TriggerReach(effective, lastFault, hosts);
+            return new TriggerReach(effectiveFaults, lastFault, hosts);
         }
 
         private void add(Trigger trigger, String host, SimTime time) {
             var last = lastTimes.computeIfAbsent(host, _ -> new TreeMap<>());
-            if (inChaos(time) >= 0
+            if (millisIntoChaos(time) >= 0
                     && (last.size() < TRIGGERS_PER_HOST
                             || last.containsKey(trigger.fingerprint()))) {
-                last.put(trigger.fingerprint(), inChaos(time));
+                last.put(trigger.fingerprint(), millisIntoChaos(time));
             }
-            var life = lives.computeIfAbsent(host, _ -> new Life());
+            var life = processesByHost.computeIfAbsent(host, _ -> new Life());
             var at = Duration.ofNanos(time.nanos()).minus(phases.warmup());
             var quota = new Quota(trigger.source(), at.isNegative());
-            if (used.getOrDefault(quota, 0) < FEATURES_PER_QUOTA && life.reached.add(trigger)) {
+            if (usedQuotas.getOrDefault(quota, 0) < FEATURES_PER_QUOTA
+                    && life.reachedTriggers.add(trigger)) {
                 int before = features.size();
                 features.add(trigger.fingerprint());
-                features.add(1_000_003 * life.latest ^ trigger.fingerprint());
-                life.latest = trigger.fingerprint();
-                used.merge(quota, features.size() - before, Integer::sum);
+                features.add(1_000_003 * life.lastTriggerFingerprint ^ trigger.fingerprint());
+                life.lastTriggerFingerprint = trigger.fingerprint();
+                usedQuotas.merge(quota, features.size() - before, Integer::sum);
             }
             if (trigger.source() == Trigger.Source.PRINTED) {
-                if (time.nanos() - life.printed < BURST) {
+                if (time.nanos() - life.lastPrintNanos < BURST_WINDOW_NANOS) {
                     return;
                 }
-                life.printed = time.nanos();
+                life.lastPrintNanos = time.nanos();
             }
             if (!at.isNegative() && at.compareTo(phases.chaos()) < 0) {
                 moments.computeIfAbsent(trigger, _ -> new ArrayList<>())
@@ -164,14 +167,14 @@ public record Feedback(
                                 .filter(it -> it.getFirst().trigger().source() == source)
                                 .sorted(Comparator.comparingInt(List::size))
                                 .toList();
-                spread(found, TRIGGERS_PER_SOURCE)
-                        .forEach(it -> sample.addAll(spread(it, MOMENTS_PER_TRIGGER)));
+                sampleEvenly(found, TRIGGERS_PER_SOURCE)
+                        .forEach(it -> sample.addAll(sampleEvenly(it, MOMENTS_PER_TRIGGER)));
             }
             return sample;
         }
 
         /// Up to `most` items, at equal distances.
-        private static <T> List<T> spread(List<T> items, int most) {
+        private static <T> List<T> sampleEvenly(List<T> items, int most) {
             int count = Math.min(most, items.size());
             var chosen = new ArrayList<T>();
             for (long i = 0; i < count; i++) {

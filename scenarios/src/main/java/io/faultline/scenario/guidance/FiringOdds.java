@@ -27,8 +27,9 @@ final class FiringOdds {
 
     /// One host in one run, or all hosts together.
     ///
-    /// @param last the last occurrence of each trigger, by fingerprint; looked up, never iterated
-    private record History(long lastStart, long lastFault, Map<Integer, Long> last) {
+    /// @param lastTimeByTrigger the last occurrence of each trigger, by fingerprint; looked up,
+    ///   never iterated
+    private record History(long lastStart, long lastFault, Map<Integer, Long> lastTimeByTrigger) {
 
         Outlook outlook(long from) {
             if (lastStart >= from) {
@@ -66,14 +67,14 @@ final class FiringOdds {
 
     /// @param host empty for any
     /// @param from when the window opens, in milliseconds from the start of chaos
-    double of(Trigger trigger, Optional<String> host, long from, Outlook outlook) {
+    double firingProbability(Trigger trigger, Optional<String> host, long from, Outlook outlook) {
         int fingerprint = trigger.fingerprint();
         int runs = 0;
         int hits = 0;
         for (var history : histories.getOrDefault(host, List.of())) {
             if (history.outlook(from) == outlook) {
                 runs++;
-                hits += history.last().getOrDefault(fingerprint, -1L) >= from ? 1 : 0;
+                hits += history.lastTimeByTrigger().getOrDefault(fingerprint, -1L) >= from ? 1 : 0;
             }
         }
         return hits / (runs + PRIOR_MISSES);

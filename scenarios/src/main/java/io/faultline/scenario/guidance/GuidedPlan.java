@@ -18,19 +18,22 @@ import java.util.stream.Stream;
 ///
 /// @param seed the seed of the run; a variation reuses the seed of its parent plan
 /// @param variesLoad whether the plan turns on `programs.varyLoad`
-/// @param own the scenario's own faults
-/// @param generated the generated faults, roughly in order of their start; a variation keeps the
-///   positions of the faults that it replays, and with them their random streams
+/// @param declaredFaults the scenario's own faults
+/// @param generatedFaults the generated faults, roughly in order of their start; a variation keeps
+///   the positions of the faults that it replays, and with them their random streams
 public record GuidedPlan(
-        long seed, boolean variesLoad, List<PlannedFault> own, List<PlannedFault> generated) {
+        long seed,
+        boolean variesLoad,
+        List<PlannedFault> declaredFaults,
+        List<PlannedFault> generatedFaults) {
 
     public GuidedPlan {
-        own = List.copyOf(own);
-        generated = List.copyOf(generated);
+        declaredFaults = List.copyOf(declaredFaults);
+        generatedFaults = List.copyOf(generatedFaults);
     }
 
     private List<PlannedFault> faults() {
-        return Stream.concat(own.stream(), generated.stream()).toList();
+        return Stream.concat(declaredFaults.stream(), generatedFaults.stream()).toList();
     }
 
     /// The scenario of the run, in which nothing is left to generate.

@@ -24,18 +24,18 @@ import java.util.stream.IntStream;
 public final class GuidedPlanner {
 
     /// The fraction of plans that vary an earlier one.
-    private static final double VARIATIONS = 0.3;
+    private static final double MUTATION_FRACTION = 0.3;
 
     /// The fraction of new plans with idle periods and bursts.
-    private static final double VARIED_LOAD = 0.3;
+    private static final double VARIED_LOAD_FRACTION = 0.3;
 
     /// The fraction of plans that end with a restart. A restart reveals damaged files, but it also
     /// ends hangs.
-    private static final double FINAL_RESTART = 0.3;
+    private static final double FINAL_RESTART_FRACTION = 0.3;
 
     /// The fraction of plans at the fastest tempo in which most faults are aimed. Without files
     /// there are few crash points, and timed faults find more.
-    private static final double MOSTLY_AIMED = 0.8;
+    private static final double MOSTLY_AIMED_FRACTION = 0.8;
 
     /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
     /// start within this time after its moment, and times no new ones there.
@@ -45,7 +45,7 @@ public final class GuidedPlanner {
     private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
 
     private final FaultSampler sampler;
-    private final Duration chaos;
+    private final Duration chaosDuration;
     private final boolean mayVaryLoad;
     private final Corpus corpus = new Corpus();
 
@@ -56,7 +56,7 @@ public final class GuidedPlanner {
                     scenario.name() + " generates no faults for programs");
         }
         this.sampler = FaultSampler.of(scenario).orElseThrow();
-        this.chaos = scenario.phases().chaos();
+        this.chaosDuration = scenario.phases().chaos();
         // Thresholds may presume the load that the scenario states.
         this.mayVaryLoad =
                 scenario.system() instanceof Programs programs
@@ -72,7 +72,7 @@ public final class GuidedPlanner {
     /// Adds the result of a run to the corpus.
     ///
     /// @param plan empty if the run must not be varied
-    public void learn(Optional<GuidedPlan> plan, Feedback feedback) {
+    public void addToCorpus(Optional<GuidedPlan> plan, Feedback feedback) {
         corpus.add(plan, feedback);
     }
 
@@ -81,38 +81,44 @@ public final class GuidedPlanner {
         var dice = new PlanRandom(new RandomStreams(seed).stream("guide"));
         double pace = (seed * GOLDEN_RATIO >>> 11) * 0x1p-53;
         var branch =
-                dice.chance(VARIATIONS)
-                        ? corpus.chooseBranch(it -> prefix(it).size() < sampler.limit(), dice)
+                dice.chance(MUTATION_FRACTION)
+                        ? corpus.chooseBranch(
+                                it -> faultsBeforeBranch(it).size() < sampler.maxGeneratedFaults(),
+                                dice)
                         : Optional.<Branch>empty();
         if (branch.isPresent()) {
-            return variation(branch.get(), pace, dice);
+            return mutate(branch.get(), pace, dice);
         }
-        var builder = new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaos, pace, dice);
-        fill(builder, 0, sampler.limit(), pace, dice);
-        boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD);
-        return new GuidedPlan(seed, variesLoad, sampler.ownFaults(seed), builder.faults());
+        var builder =
+                new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaosDuration, pace, dice);
+        addFaults(builder, 0, sampler.maxGeneratedFaults(), pace, dice);
+        boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD_FRACTION);
+        return new GuidedPlan(seed, variesLoad, sampler.explicitFaults(seed), builder.faults());
     }
 
-    private GuidedPlan variation(Branch branch, double pace, PlanRandom dice) {
+    private GuidedPlan mutate(Branch branch, double pace, PlanRandom dice) {
         var parent = branch.plan();
         var moment = branch.moment();
-        var faults = new ArrayList<>(prefix(branch));
+        var faults = new ArrayList<>(faultsBeforeBranch(branch));
         var idle =
                 IntStream.range(0, faults.size())
-                        .filter(i -> !branch.tookEffect(parent.own().size() + i))
+                        .filter(i -> !branch.tookEffect(parent.declaredFaults().size() + i))
                         .boxed()
                         .collect(Collectors.toCollection(ArrayDeque::new));
         long earliest = moment.at().plus(LOOKAHEAD).toMillis() + 1;
         int slots =
-                earliest < chaos.toMillis() ? sampler.limit() - faults.size() + idle.size() - 1 : 0;
+                earliest < chaosDuration.toMillis()
+                        ? sampler.maxGeneratedFaults() - faults.size() + idle.size() - 1
+                        : 0;
         var builder =
-                new PlanBuilder(sampler, corpus.hostsWithFiles(), earliest, chaos, pace, dice);
+                new PlanBuilder(
+                        sampler, corpus.hostsWithFiles(), earliest, chaosDuration, pace, dice);
         builder.addAimed(
                 new TriggerWindow(
                         moment.trigger(), Optional.of(moment.host()), moment.at().toMillis()),
                 slots == 0,
                 1 + slots / 2);
-        fill(builder, earliest, slots, pace, dice);
+        addFaults(builder, earliest, slots, pace, dice);
         // A fault without effect can give up its position, and the others keep theirs.
         for (var fault : builder.faults()) {
             if (idle.isEmpty()) {
@@ -121,12 +127,12 @@ public final class GuidedPlanner {
                 faults.set(idle.remove(), fault);
             }
         }
-        return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.own(), faults);
+        return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.declaredFaults(), faults);
     }
 
     /// The faults of a plan up to the last one that can affect the run before the moment.
-    private static List<PlannedFault> prefix(Branch branch) {
-        var faults = branch.plan().generated();
+    private static List<PlannedFault> faultsBeforeBranch(Branch branch) {
+        var faults = branch.plan().generatedFaults();
         var horizon = branch.moment().at().plus(LOOKAHEAD);
         int count = faults.size();
         while (count > 0 && faults.get(count - 1).earliest().compareTo(horizon) > 0) {
@@ -136,11 +142,13 @@ public final class GuidedPlanner {
     }
 
     /// Adds up to `slots` faults. Short faults leave room for more aimed ones.
-    private void fill(PlanBuilder builder, long earliest, int slots, double pace, PlanRandom dice) {
-        boolean restarts = slots > 2 && dice.chance(FINAL_RESTART) && builder.addRestart();
+    private void addFaults(
+            PlanBuilder builder, long earliest, int slots, double pace, PlanRandom dice) {
+        boolean restarts = slots > 2 && dice.chance(FINAL_RESTART_FRACTION) && builder.addRestart();
         int left = restarts ? slots - 1 : slots;
         boolean isMostlyAimed =
-                dice.chance(MOSTLY_AIMED * (1 - pace)) && !corpus.hostsWithFiles().isEmpty();
+                dice.chance(MOSTLY_AIMED_FRACTION * (1 - pace))
+                        && !corpus.hostsWithFiles().isEmpty();
         double share = isMostlyAimed ? dice.uniform(0.5, 0.9) : dice.uniform(0.1, 0.45);
         int aimed =
                 corpus.triggers().isEmpty()
@@ -149,7 +157,7 @@ public final class GuidedPlanner {
         builder.addTimed(left - aimed);
         var aims =
                 new TriggerWindowSelector(
-                        corpus, builder.strikes(), earliest, chaos.toMillis(), dice);
+                        corpus, builder.timedFaults(), earliest, chaosDuration.toMillis(), dice);
         for (int i = 0; i < aimed; i++) {
             aims.next().ifPresent(aim -> builder.addAimed(aim, false, aimed));
         }

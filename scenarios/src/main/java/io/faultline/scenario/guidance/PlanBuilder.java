@@ -28,69 +28,74 @@ import java.util.Optional;
 /// mostly has no quorum reveals little.
 final class PlanBuilder {
 
-    private static final double NANOS = 1e6;
-    private static final int ATTEMPTS = 8;
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final int MAX_ATTEMPTS = 8;
 
     /// The fastest and slowest tempo, as fractions of chaos.
-    private static final double FASTEST = 1.0 / 60;
+    private static final double FASTEST_TEMPO = 1.0 / 60;
 
-    private static final double SLOWEST = 1.0 / 4;
+    private static final double SLOWEST_TEMPO = 1.0 / 4;
 
-    private static final double LEAST_LOAD = 0.12;
-    private static final double MOST_LOAD = 0.4;
+    private static final double MIN_FAULT_LOAD = 0.12;
+    private static final double MAX_FAULT_LOAD = 0.4;
 
     /// The load of a fault that is not an outage, relative to one that is.
-    private static final double DEGRADATION = 0.4;
+    private static final double NON_OUTAGE_LOAD_FACTOR = 0.4;
 
     /// The fraction of plans with one long outage, whose victim falls behind during the others.
-    private static final double LAGGARD = 0.5;
+    private static final double LONG_OUTAGE_FRACTION = 0.5;
 
     private static final int MAX_REPEATS = 4;
-    private static final long LONGEST_DELAY = 1000;
+    private static final long MAX_DELAY = 1000;
 
     /// The load of all aimed faults together, if each occurrence fires.
     private static final double AIMED_LOAD = 0.25;
 
     /// The fraction of aimed faults that may last long enough for timeouts, whatever their load.
-    private static final double UNBOUNDED = 0.1;
+    private static final double UNBOUNDED_FAULT_FRACTION = 0.1;
 
     private final FaultSampler sampler;
     private final List<String> hostsWithFiles;
-    private final PlanRandom dice;
-    private final long earliest;
-    private final long chaos;
+    private final PlanRandom random;
+    private final long earliestMillis;
+    private final long chaosMillis;
     private final double tempo;
     private final List<String> kinds;
     private final List<PlannedFault> faults = new ArrayList<>();
 
-    private final TimedFaults strikes;
+    private final TimedFaults timedFaults;
 
-    /// @param earliest no timed fault starts before this
+    /// @param earliestMillis no timed fault starts before this
     /// @param pace from 0 for the fastest tempo to 1 for the slowest
     PlanBuilder(
             FaultSampler sampler,
             List<String> hostsWithFiles,
-            long earliest,
-            Duration chaos,
+            long earliestMillis,
+            Duration chaosMillis,
             double pace,
-            PlanRandom dice) {
+            PlanRandom random) {
         this.sampler = sampler;
         this.hostsWithFiles = hostsWithFiles;
-        this.dice = dice;
-        this.earliest = earliest;
-        this.chaos = chaos.toMillis();
-        this.strikes = new TimedFaults(this.chaos);
-        this.tempo = Math.max(1, this.chaos * FASTEST * StrictMath.pow(SLOWEST / FASTEST, pace));
+        this.random = random;
+        this.earliestMillis = earliestMillis;
+        this.chaosMillis = chaosMillis.toMillis();
+        this.timedFaults = new TimedFaults(this.chaosMillis);
+        this.tempo =
+                Math.max(
+                        1,
+                        this.chaosMillis
+                                * FASTEST_TEMPO
+                                * StrictMath.pow(SLOWEST_TEMPO / FASTEST_TEMPO, pace));
         this.kinds = enabledKinds();
     }
 
     /// A random subset, because one kind can mask another, but with an outage if any is allowed.
     private List<String> enabledKinds() {
         var all = sampler.kinds();
-        double share = dice.uniform(0.1, 0.7);
-        var enabled = new ArrayList<>(all.stream().filter(_ -> dice.chance(share)).toList());
+        double share = random.uniform(0.1, 0.7);
+        var enabled = new ArrayList<>(all.stream().filter(_ -> random.chance(share)).toList());
         if (enabled.stream().noneMatch(FaultSampler::isOutage)) {
-            enabled.add(dice.any(preferOutages(all)));
+            enabled.add(random.chooseUniformly(preferOutages(all)));
         }
         return enabled;
     }
@@ -113,38 +118,38 @@ final class PlanBuilder {
                 sampler.targets().stream()
                         .filter(it -> hostsWithFiles.contains(it.name()))
                         .toList();
-        long start = chaos - 1 - chaos / 200;
-        if (victims.isEmpty() || lethalKinds().isEmpty() || start < earliest) {
+        long start = chaosMillis - 1 - chaosMillis / 200;
+        if (victims.isEmpty() || lethalKinds().isEmpty() || start < earliestMillis) {
             return false;
         }
         return fault(victims, lethalKinds())
-                .map(it -> faults.add(new PlannedFault(new During(span(start, chaos)), it)))
+                .map(it -> faults.add(new PlannedFault(new During(span(start, chaosMillis)), it)))
                 .isPresent();
     }
 
     private List<String> lethalKinds() {
-        return sampler.kinds().stream().filter(FaultSampler::isLethal).toList();
+        return sampler.kinds().stream().filter(FaultSampler::killsProcesses).toList();
     }
 
     /// Adds up to `slots` timed faults. They repeat if the load needs more than that.
     void addTimed(int slots) {
-        long left = chaos - earliest;
+        long left = chaosMillis - earliestMillis;
         if (left < 1 || slots < 1) {
             return;
         }
         int limit = faults.size() + slots;
-        if (slots > 1 && dice.chance(LAGGARD)) {
-            long start = earliest + (long) dice.uniform(0, 0.6 * left);
-            addTimed(start, 1 + (long) dice.uniform(0.3 * left, left), 1);
+        if (slots > 1 && random.chance(LONG_OUTAGE_FRACTION)) {
+            long start = earliestMillis + (long) random.uniform(0, 0.6 * left);
+            addTimed(start, 1 + (long) random.uniform(0.3 * left, left), 1);
         }
         double budget =
                 left
-                        * dice.logUniform(LEAST_LOAD, MOST_LOAD)
+                        * random.logUniform(MIN_FAULT_LOAD, MAX_FAULT_LOAD)
                         * Math.max(2, sampler.targets().size());
         int repeats = Math.clamp((long) Math.ceil(budget / (1.5 * tempo * slots)), 1, MAX_REPEATS);
         for (int i = 0; i < slots && faults.size() < limit && budget > 0; i++) {
-            long length = length();
-            budget -= addTimed(start(length), length, length > 3 * tempo ? 1 : repeats);
+            long length = chooseDuration();
+            budget -= addTimed(chooseStart(length), length, length > 3 * tempo ? 1 : repeats);
         }
     }
 
@@ -153,115 +158,121 @@ final class PlanBuilder {
     /// @return the load that it adds, in milliseconds of one host's outage
     private double addTimed(long start, long length, int repeats) {
         boolean isFirst =
-                strikes.all().isEmpty()
+                timedFaults.injections().isEmpty()
                         && faults.stream().noneMatch(it -> it.schedule() instanceof After);
-        var victims = victims(start, start + length);
+        var victims = chooseVictims(start, start + length);
         if (victims.isEmpty()) {
             return 0;
         }
         var named =
                 fault(
                         victims,
-                        isFirst || isBrief(length) || dice.chance(0.5)
+                        isFirst || isBrief(length) || random.chance(0.5)
                                 ? preferOutages(kinds)
                                 : kinds);
         var fault =
                 named.map(it ->
-                        isFirst || length > 3 * tempo || strikes.isDisturbed(start)
+                        isFirst || length > 3 * tempo || timedFaults.isFaultActive(start)
                                 ? it
-                                : perhapsAtRole(it));
+                                : maybeTargetRole(it));
         if (fault.isEmpty()) {
             return 0;
         }
-        long period = length + (long) (tempo * dice.logUniform(0.5, 6)) + 1;
+        long period = length + (long) (tempo * random.logUniform(0.5, 6)) + 1;
         // A periodic fault is first injected one period after the start of its window.
         long times =
-                start - period < earliest ? 1 : Math.min(repeats, (chaos - start - 1) / period + 1);
-        long end = Math.min(chaos, start + (times - 1) * period + length);
+                start - period < earliestMillis
+                        ? 1
+                        : Math.min(repeats, (chaosMillis - start - 1) / period + 1);
+        long end = Math.min(chaosMillis, start + (times - 1) * period + length);
         faults.add(
                 times == 1
                         ? new PlannedFault(new During(span(start, end)), fault.get())
                         : new PlannedFault(
                                 new Every(Duration.ofMillis(period)),
-                                Optional.of(new Constant(length * NANOS)),
+                                Optional.of(new Constant(length * NANOS_PER_MILLI)),
                                 Optional.empty(),
                                 Optional.of(span(start - period, end)),
                                 Optional.empty(),
                                 fault.get()));
         boolean isOutage = FaultSampler.isOutage(Kind.name(fault.get()));
         for (long at = start; at < end; at += period) {
-            strikes.add(
+            timedFaults.add(
                     new Strike(
                             at,
                             at + length,
                             isOutage && fault.equals(named) ? victims : List.of(),
-                            FaultSampler.isRestart(Kind.name(fault.get()))));
+                            FaultSampler.restartsPrograms(Kind.name(fault.get()))));
         }
         return Math.min(times * length, end - start)
                 * victims.size()
-                * (isOutage ? 1 : DEGRADATION);
+                * (isOutage ? 1 : NON_OUTAGE_LOAD_FACTOR);
     }
 
     /// Mostly one host, and none on which the fault would mask another or be masked.
-    private List<NodeId> victims(long from, long to) {
+    private List<NodeId> chooseVictims(long from, long to) {
         var up =
                 sampler.targets().stream()
-                        .filter(it -> !strikes.isDown(it, from) && !strikes.wouldMask(it, from, to))
+                        .filter(it ->
+                                !timedFaults.isDown(it, from)
+                                        && !timedFaults.wouldMask(it, from, to))
                         .toList();
         if (up.isEmpty()) {
             return up;
         }
-        var first = dice.any(up);
-        boolean areSeveral = dice.chance(0.12);
+        var first = random.chooseUniformly(up);
+        boolean areSeveral = random.chance(0.12);
         return up.stream()
-                .filter(it -> it.equals(first) || areSeveral && dice.chance(0.6))
+                .filter(it -> it.equals(first) || areSeveral && random.chance(0.6))
                 .toList();
     }
 
     /// The holder of a role is the most consequential victim, and a random choice rarely hits it.
-    private Fault perhapsAtRole(Fault fault) {
+    private Fault maybeTargetRole(Fault fault) {
         var roles = sampler.roles();
-        return roles.isEmpty() || !dice.chance(0.3)
+        return roles.isEmpty() || !random.chance(0.3)
                 ? fault
-                : sampler.aimedAt(dice.any(roles), fault);
+                : sampler.retargetToRole(random.chooseUniformly(roles), fault);
     }
 
     /// Often shortly after the start or end of another fault; else anywhere.
-    private long start(long length) {
-        if (!strikes.all().isEmpty() && dice.chance(0.3)) {
-            var other = dice.any(strikes.all());
+    private long chooseStart(long length) {
+        if (!timedFaults.injections().isEmpty() && random.chance(0.3)) {
+            var other = random.chooseUniformly(timedFaults.injections());
             long soon =
-                    (dice.chance(0.4) ? other.from() : other.to())
-                            + (long) (tempo * dice.logUniform(0.01, 1));
-            if (soon >= earliest && soon < chaos - Math.min(length, tempo) / 2) {
+                    (random.chance(0.4) ? other.from() : other.to())
+                            + (long) (tempo * random.logUniform(0.01, 1));
+            if (soon >= earliestMillis && soon < chaosMillis - Math.min(length, tempo) / 2) {
                 return soon;
             }
         }
-        return (long) dice.uniform(earliest, Math.max(earliest, chaos - length / 2 - 1));
+        return (long)
+                random.uniform(
+                        earliestMillis, Math.max(earliestMillis, chaosMillis - length / 2 - 1));
     }
 
     /// Whether a fault that needs a message or a disk operation would probably meet none.
     private boolean isBrief(long length) {
-        return length < chaos * FASTEST / 2;
+        return length < chaosMillis * FASTEST_TEMPO / 2;
     }
 
     /// Mostly near the tempo, but brief and long faults occur in every plan.
-    private long length() {
-        double choice = dice.uniform(0, 1);
+    private long chooseDuration() {
+        double choice = random.uniform(0, 1);
         double length;
         if (choice < 0.12) {
-            length = dice.logUniform(1, tempo);
+            length = random.logUniform(1, tempo);
         } else if (choice < 0.22) {
-            length = dice.logUniform(tempo, chaos);
+            length = random.logUniform(tempo, chaosMillis);
         } else {
-            length = tempo * dice.logUniform(0.4, 2.5);
+            length = tempo * random.logUniform(0.4, 2.5);
         }
         return Math.max(1, (long) length);
     }
 
     /// The occurrences of the timed faults so far.
-    TimedFaults strikes() {
-        return strikes;
+    TimedFaults timedFaults() {
+        return timedFaults;
     }
 
     /// Adds a fault that follows a trigger.
@@ -269,34 +280,42 @@ final class PlanBuilder {
     /// @param mustTakeEffect whether it has to be an immediate outage of named hosts
     /// @param peers the number of aimed faults in the plan
     void addAimed(TriggerWindow aim, boolean mustTakeEffect, int peers) {
-        int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
+        int times = 1 + random.random().nextInt(MAX_REPEATS - 1);
         double share =
-                AIMED_LOAD * (chaos - earliest) * Math.max(2, sampler.targets().size()) / peers;
+                AIMED_LOAD
+                        * (chaosMillis - earliestMillis)
+                        * Math.max(2, sampler.targets().size())
+                        / peers;
         long length =
                 Math.clamp(
-                        (long) (dice.chance(UNBOUNDED) ? 3 * tempo : share / times), 1, length());
+                        (long)
+                                (random.chance(UNBOUNDED_FAULT_FRACTION)
+                                        ? 3 * tempo
+                                        : share / times),
+                        1,
+                        chooseDuration());
         var own = aim.host().map(NodeId::new);
         boolean isCrashPoint = own.filter(it -> isCrashPoint(aim.trigger(), it)).isPresent();
-        var victims = isCrashPoint ? List.of(own.get()) : victims(own, aim.from());
-        var delay = mustTakeEffect || isCrashPoint ? new Constant(0) : delay();
+        var victims = isCrashPoint ? List.of(own.get()) : chooseVictims(own, aim.from());
+        var delay = mustTakeEffect || isCrashPoint ? new Constant(0) : chooseDelay();
         var choices =
-                mustTakeEffect || isBrief(length) || dice.chance(0.6)
+                mustTakeEffect || isBrief(length) || random.chance(0.6)
                         ? preferOutages(kinds)
                         : kinds;
         fault(victims, isCrashPoint ? lethalKinds() : choices)
                 .map(it ->
                         mustTakeEffect
                                         || own.filter(victims::contains).isPresent()
-                                        || !dice.chance(0.5)
+                                        || !random.chance(0.5)
                                 ? it
-                                : perhapsAtRole(it))
+                                : maybeTargetRole(it))
                 .ifPresent(fault ->
                         faults.add(
                                 new PlannedFault(
-                                        aim.trigger().on(aim.host(), delay),
-                                        Optional.of(new Constant(length * NANOS)),
+                                        aim.trigger().scheduleAfter(aim.host(), delay),
+                                        Optional.of(new Constant(length * NANOS_PER_MILLI)),
                                         Optional.empty(),
-                                        Optional.of(span(aim.from(), chaos)),
+                                        Optional.of(span(aim.from(), chaosMillis)),
                                         Optional.of(times),
                                         fault)));
     }
@@ -307,35 +326,39 @@ final class PlanBuilder {
         return sampler.targets().contains(host)
                 && !hostsWithFiles.isEmpty()
                 && !lethalKinds().isEmpty()
-                && dice.chance(trigger.source().isOfFiles() ? 0.6 : 0.2);
+                && random.chance(trigger.source().isFileOperation() ? 0.6 : 0.2);
     }
 
     /// The host of the trigger, another one that is likely to be up, or occasionally all.
-    private List<NodeId> victims(Optional<NodeId> host, long from) {
+    private List<NodeId> chooseVictims(Optional<NodeId> host, long from) {
         var targets = sampler.targets();
         var own = host.filter(targets::contains);
         var others =
                 targets.stream()
-                        .filter(it -> !own.equals(Optional.of(it)) && !strikes.isDown(it, from))
+                        .filter(it -> !own.equals(Optional.of(it)) && !timedFaults.isDown(it, from))
                         .toList();
-        if (others.isEmpty() || own.isPresent() && dice.chance(0.5)) {
+        if (others.isEmpty() || own.isPresent() && random.chance(0.5)) {
             return own.map(List::of).orElse(targets);
         }
-        return dice.chance(0.12) ? targets : List.of(dice.any(others));
+        return random.chance(0.12) ? targets : List.of(random.chooseUniformly(others));
     }
 
-    private Distribution delay() {
-        return dice.chance(0.4)
+    private Distribution chooseDelay() {
+        return random.chance(0.4)
                 ? new Constant(0)
-                : new Uniform(0, Math.round(dice.logUniform(1, LONGEST_DELAY)) * NANOS);
+                : new Uniform(0, Math.round(random.logUniform(1, MAX_DELAY)) * NANOS_PER_MILLI);
     }
 
     private Optional<Fault> fault(List<NodeId> victims, List<String> choices) {
-        for (int i = 0; i < ATTEMPTS; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             // Some kinds cannot target all hosts at once.
-            var hosts = i < ATTEMPTS / 2 ? victims : victims.subList(0, 1);
+            var hosts = i < MAX_ATTEMPTS / 2 ? victims : victims.subList(0, 1);
             var fault =
-                    sampler.sample(dice.any(choices), hosts, dice.uniform(0.3, 1), dice.random());
+                    sampler.sample(
+                            random.chooseUniformly(choices),
+                            hosts,
+                            random.uniform(0.3, 1),
+                            random.random());
             if (fault.isPresent()) {
                 return fault;
             }

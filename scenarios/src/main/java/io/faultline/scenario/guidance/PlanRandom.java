@@ -22,11 +22,11 @@ record PlanRandom(RandomStream random) {
         return low * StrictMath.pow(high / low, random.nextUniform());
     }
 
-    <T> T any(List<T> items) {
+    <T> T chooseUniformly(List<T> items) {
         return items.get(random.nextInt(items.size()));
     }
 
-    <T> T weighted(List<T> items, ToDoubleFunction<T> weight) {
+    <T> T chooseWeighted(List<T> items, ToDoubleFunction<T> weight) {
         var weights = items.stream().mapToDouble(weight).toArray();
         double total = 0;
         for (double each : weights) {

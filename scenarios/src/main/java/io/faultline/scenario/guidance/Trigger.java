@@ -52,7 +52,7 @@ public record Trigger(Source source, String detail) {
             return kind;
         }
 
-        boolean isOfFiles() {
+        boolean isFileOperation() {
             return "file".equals(field);
         }
 
@@ -66,7 +66,7 @@ public record Trigger(Source source, String detail) {
     static Optional<Trigger> of(Observation what) {
         return switch (what) {
             case Printed it ->
-                    TriggerPatterns.line(it.line()).map(t -> new Trigger(Source.PRINTED, t));
+                    TriggerPatterns.linePattern(it.line()).map(t -> new Trigger(Source.PRINTED, t));
             case FileCreated it -> file(Source.FILE_CREATED, it.file());
             case FileRenamed it -> file(Source.FILE_RENAMED, it.file());
             case FileDeleted it -> file(Source.FILE_DELETED, it.file());
@@ -88,7 +88,7 @@ public record Trigger(Source source, String detail) {
     }
 
     /// The schedule of a fault that follows this event on a host, or else on any.
-    After on(Optional<String> host, Distribution delay) {
+    After scheduleAfter(Optional<String> host, Distribution delay) {
         var values = new LinkedHashMap<String, Object>();
         values.put(
                 source.field,

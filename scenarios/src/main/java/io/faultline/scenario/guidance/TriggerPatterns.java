@@ -7,13 +7,13 @@ import java.util.Optional;
 /// address or identifier.
 final class TriggerPatterns {
 
-    private static final int SHORTEST = 3;
-    private static final int LONGEST = 72;
+    private static final int MIN_PATTERN_LENGTH = 3;
+    private static final int MAX_PATTERN_LENGTH = 72;
 
     /// The rest of a line is likely to be data.
-    private static final int EXAMINED = 400;
+    private static final int MAX_EXAMINED_CHARS = 400;
 
-    private static final String SPECIAL = "\\.[]{}()*+?^$|";
+    private static final String REGEX_METACHARACTERS = "\\.[]{}()*+?^$|";
 
     /// Possessive, so that a name with many variable words cannot cause backtracking.
     private static final String ANY_WORD = "[\\w-]++";
@@ -21,11 +21,11 @@ final class TriggerPatterns {
     private TriggerPatterns() {}
 
     /// The longest stretch of constant words. Indented lines, as in stack traces, have none.
-    static Optional<String> line(String line) {
+    static Optional<String> linePattern(String line) {
         if (line.isEmpty() || Character.isWhitespace(line.charAt(0))) {
             return Optional.empty();
         }
-        int length = Math.min(line.length(), EXAMINED);
+        int length = Math.min(line.length(), MAX_EXAMINED_CHARS);
         var longest = "";
         int from = 0;
         for (int at = 0; at < length; ) {
@@ -41,14 +41,14 @@ final class TriggerPatterns {
             at = end;
         }
         // The end of a long stretch is the message, and its start the thread and the logger.
-        int cut = Math.max(0, longest.length() - LONGEST);
+        int cut = Math.max(0, longest.length() - MAX_PATTERN_LENGTH);
         while (cut > 0
-                && cut < longest.length() - LONGEST / 2
+                && cut < longest.length() - MAX_PATTERN_LENGTH / 2
                 && isWordPart(longest.charAt(cut - 1))) {
             cut++;
         }
         return Optional.of(trimmed(longest.substring(cut)))
-                .filter(it -> it.length() >= SHORTEST)
+                .filter(it -> it.length() >= MIN_PATTERN_LENGTH)
                 .map(TriggerPatterns::quoted);
     }
 
@@ -104,7 +104,7 @@ final class TriggerPatterns {
         int from = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (!isWordPart(c) && SPECIAL.indexOf(c) >= 0) {
+            if (!isWordPart(c) && REGEX_METACHARACTERS.indexOf(c) >= 0) {
                 quoted.append(text, from, i).append('\\');
                 from = i;
             }

@@ -11,65 +11,76 @@ import java.util.stream.Stream;
 /// [likely to fire][FiringOdds]; a few choices ignore the odds.
 final class TriggerWindowSelector {
 
-    private static final double LIKELY = 0.85;
-    private static final double LONG_SHOTS = 0.04;
-    private static final int ATTEMPTS = 4;
+    private static final double MIN_FIRING_PROBABILITY = 0.85;
+    private static final double LONG_SHOT_FRACTION = 0.04;
+    private static final int MAX_ATTEMPTS = 4;
 
     private final Corpus corpus;
-    private final TimedFaults strikes;
-    private final long earliest;
-    private final long chaos;
-    private final PlanRandom dice;
-    private final List<Trigger> likely;
+    private final TimedFaults timedFaults;
+    private final long earliestMillis;
+    private final long chaosMillis;
+    private final PlanRandom random;
+    private final List<Trigger> likelyCandidates;
 
-    /// @param earliest no window opens before this; like `chaos`, in milliseconds
+    /// @param earliestMillis no window opens before this; like `chaosMillis`, in milliseconds
     TriggerWindowSelector(
-            Corpus corpus, TimedFaults strikes, long earliest, long chaos, PlanRandom dice) {
+            Corpus corpus,
+            TimedFaults timedFaults,
+            long earliestMillis,
+            long chaosMillis,
+            PlanRandom random) {
         this.corpus = corpus;
-        this.strikes = strikes;
-        this.earliest = earliest;
-        this.chaos = chaos;
-        this.dice = dice;
-        likely = corpus.triggers().stream().filter(it -> !likely(it, earliest).isEmpty()).toList();
+        this.timedFaults = timedFaults;
+        this.earliestMillis = earliestMillis;
+        this.chaosMillis = chaosMillis;
+        this.random = random;
+        likelyCandidates =
+                corpus.triggers().stream()
+                        .filter(it -> !likelyCandidates(it, earliestMillis).isEmpty())
+                        .toList();
     }
 
     /// Empty if no trigger is likely to occur.
     Optional<TriggerWindow> next() {
-        if (dice.chance(LONG_SHOTS)) {
-            return corpus.chooseTrigger(corpus.triggers(), dice)
+        if (random.chance(LONG_SHOT_FRACTION)) {
+            return corpus.chooseTrigger(corpus.triggers(), random)
                     .map(it ->
                             new TriggerWindow(
-                                    it, Optional.of(dice.any(corpus.hosts(it))), earliest));
+                                    it,
+                                    Optional.of(random.chooseUniformly(corpus.hosts(it))),
+                                    earliestMillis));
         }
-        return corpus.chooseTrigger(likely, dice).map(this::aim);
+        return corpus.chooseTrigger(likelyCandidates, random).map(this::chooseWindow);
     }
 
-    private TriggerWindow aim(Trigger trigger) {
+    private TriggerWindow chooseWindow(Trigger trigger) {
         var aims =
-                Stream.generate(this::opening)
-                        .limit(corpus.isScarce(trigger) ? 0 : ATTEMPTS)
-                        .map(from -> likely(trigger, from))
+                Stream.generate(this::chooseWindowStart)
+                        .limit(corpus.isScarce(trigger) ? 0 : MAX_ATTEMPTS)
+                        .map(from -> likelyCandidates(trigger, from))
                         .filter(it -> !it.isEmpty())
                         .findFirst()
-                        .orElseGet(() -> likely(trigger, earliest));
-        return dice.any(aims);
+                        .orElseGet(() -> likelyCandidates(trigger, earliestMillis));
+        return random.chooseUniformly(aims);
     }
 
     /// Often the start or end of a timed fault, since rare events occur while the system reacts.
-    private long opening() {
-        var all = strikes.all();
-        if (all.isEmpty() || dice.chance(0.5)) {
-            return (long) dice.uniform(earliest, earliest + 0.8 * (chaos - earliest));
+    private long chooseWindowStart() {
+        var all = timedFaults.injections();
+        if (all.isEmpty() || random.chance(0.5)) {
+            return (long)
+                    random.uniform(
+                            earliestMillis, earliestMillis + 0.8 * (chaosMillis - earliestMillis));
         }
-        var strike = dice.any(all);
-        return strike.to() < chaos && dice.chance(0.6) ? strike.to() : strike.from();
+        var strike = random.chooseUniformly(all);
+        return strike.to() < chaosMillis && random.chance(0.6) ? strike.to() : strike.from();
     }
 
     /// The likely aims at single hosts, or else at any host.
-    private List<TriggerWindow> likely(Trigger trigger, long from) {
+    private List<TriggerWindow> likelyCandidates(Trigger trigger, long from) {
         var onHosts =
                 corpus.hosts(trigger).stream()
-                        .filter(host -> strikes.isUpAfter(new NodeId(host), from))
+                        .filter(host -> timedFaults.isUpAfter(new NodeId(host), from))
                         .map(host -> new TriggerWindow(trigger, Optional.of(host), from))
                         .filter(this::isLikely)
                         .toList();
@@ -81,7 +92,8 @@ final class TriggerWindowSelector {
     }
 
     private boolean isLikely(TriggerWindow aim) {
-        var outlook = strikes.outlook(aim.host(), aim.from());
-        return corpus.odds().of(aim.trigger(), aim.host(), aim.from(), outlook) >= LIKELY;
+        var outlook = timedFaults.outlook(aim.host(), aim.from());
+        return corpus.odds().firingProbability(aim.trigger(), aim.host(), aim.from(), outlook)
+                >= MIN_FIRING_PROBABILITY;
     }
 }

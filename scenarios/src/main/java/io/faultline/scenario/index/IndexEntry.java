@@ -23,14 +23,14 @@ import java.util.stream.Stream;
 /// One row of the [ResultsIndex]: a directory with the results of a run, search or other command.
 /// Its verdict is read from the first few kilobytes of the result file.
 ///
-/// @param folder the results directory
+/// @param directory the results directory
 /// @param kind the command that produced the results
-/// @param time when the result file was last written
-record IndexEntry(Path folder, Kind kind, FileTime time) {
+/// @param lastModified when the result file was last written
+record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
 
     /// The number of bytes read from a result file. The file may be large, and all needed fields
     /// are at its beginning.
-    private static final int HEAD = 4096;
+    private static final int HEAD_BYTES = 4096;
 
     /// The kinds of results.
     enum Kind {
@@ -43,61 +43,64 @@ record IndexEntry(Path folder, Kind kind, FileTime time) {
         /// A search or a sweep that is still running, or was killed.
         UNFINISHED("runs.ndjson", "");
 
-        private final String file;
-        private final String page;
+        private final String resultFile;
+        private final String reportFile;
 
-        /// @param file the file that identifies this kind of results
-        /// @param page the HTML report to link to
-        Kind(String file, String page) {
-            this.file = file;
-            this.page = page;
+        /// @param resultFile the file that identifies this kind of results
+        /// @param reportFile the HTML report to link to
+        Kind(String resultFile, String reportFile) {
+            this.resultFile = resultFile;
+            this.reportFile = reportFile;
         }
 
         /// The kind of results in a directory with these files.
         static Optional<Kind> of(Set<String> files) {
-            return List.of(values()).stream().filter(kind -> files.contains(kind.file)).findFirst();
+            return List.of(values()).stream()
+                    .filter(kind -> files.contains(kind.resultFile))
+                    .findFirst();
         }
     }
 
     /// The summary that the index shows.
     ///
     /// @param tone `held`, `violated`, `inconclusive` or `neutral`
-    /// @param word the verdict
+    /// @param verdict the verdict
     /// @param scenario the name of the scenario
     /// @param seeds the seeds, as text
-    /// @param remark further details
-    /// @param sets the `--set` overrides that all runs have in common
+    /// @param details further details
+    /// @param overrides the `--set` overrides that all runs have in common
     record Outcome(
             String tone,
-            String word,
+            String verdict,
             String scenario,
             String seeds,
-            String remark,
-            List<String> sets) {
+            String details,
+            List<String> overrides) {
 
-        Outcome(String tone, String word, String scenario, String seeds, String remark) {
-            this(tone, word, scenario, seeds, remark, List.of());
+        Outcome(String tone, String verdict, String scenario, String seeds, String details) {
+            this(tone, verdict, scenario, seeds, details, List.of());
         }
 
-        private Outcome with(List<String> sets) {
-            return new Outcome(tone, word, scenario, seeds, remark, sets);
+        private Outcome withOverrides(List<String> sets) {
+            return new Outcome(tone, verdict, scenario, seeds, details, sets);
         }
     }
 
     static IndexEntry of(Path folder, Kind kind) throws IOException {
-        return new IndexEntry(folder, kind, Files.getLastModifiedTime(folder.resolve(kind.file)));
+        return new IndexEntry(
+                folder, kind, Files.getLastModifiedTime(folder.resolve(kind.resultFile)));
     }
 
     /// The file to link to: the HTML report, or the result file if there is none, as with earlier
     /// versions. Unfinished results link to the report of their search, sweep or tuning.
-    Path page() {
+    Path linkTarget() {
         return (kind == Kind.UNFINISHED
                         ? Stream.of(Kind.SEARCH, Kind.SWEEP, Kind.TUNE)
                         : Stream.of(kind))
-                .map(it -> folder.resolve(it.page))
+                .map(it -> directory.resolve(it.reportFile))
                 .filter(Files::exists)
                 .findFirst()
-                .orElse(folder.resolve(kind.file));
+                .orElse(directory.resolve(kind.resultFile));
     }
 
     /// Reads the summary. A file that cannot be parsed is reported as damaged.
@@ -110,27 +113,28 @@ record IndexEntry(Path folder, Kind kind, FileTime time) {
                     "",
                     "still running, or can be continued with --resume");
         }
-        var head = head();
+        var head = readHead();
         if (kind == Kind.SHRINK) {
             var lines = head.lines().toList();
             var about = lines.isEmpty() ? new String[] {""} : lines.getFirst().split(", seed ");
             return about.length < 2 || lines.size() < 2
-                    ? damaged()
+                    ? damagedOutcome()
                     : new Outcome("neutral", "shrunk", about[0], about[1], lines.get(1));
         }
-        var fields = fields(head);
+        var fields = flattenJson(head);
         if (!fields.containsKey("scenario")) {
-            return damaged();
+            return damagedOutcome();
         }
         var scenario = fields.get("scenario");
         var seed = fields.getOrDefault("seedText", "");
         var seeds = fields.getOrDefault("seeds", "");
         var outcome = outcome(fields, scenario, seed, seeds);
         return switch (kind) {
-            case RUN, EXPLANATION -> outcome.with(sets(fields.getOrDefault("replay", "")));
+            case RUN, EXPLANATION ->
+                    outcome.withOverrides(parseOverrides(fields.getOrDefault("replay", "")));
             case SEARCH ->
-                    outcome.with(
-                            sets(
+                    outcome.withOverrides(
+                            parseOverrides(
                                     fields.getOrDefault(
                                             "groups.replay",
                                             fields.getOrDefault("found.replay", ""))));
@@ -139,8 +143,8 @@ record IndexEntry(Path folder, Kind kind, FileTime time) {
     }
 
     /// The values of `--set` in the first replay command.
-    private static List<String> sets(String commands) {
-        var words = ShellWords.of(commands.split(", \\./")[0]);
+    private static List<String> parseOverrides(String commands) {
+        var words = ShellWords.split(commands.split(", \\./")[0]);
         return IntStream.range(1, words.size())
                 .filter(i -> words.get(i - 1).equals("--set"))
                 .mapToObj(words::get)
@@ -160,9 +164,9 @@ record IndexEntry(Path folder, Kind kind, FileTime time) {
                                 scenario,
                                 seed,
                                 grave.isEmpty() ? "" : "severe findings at the end: " + grave)
-                        : damaged();
+                        : damagedOutcome();
             }
-            case SEARCH -> search(fields, scenario, seeds);
+            case SEARCH -> searchOutcome(fields, scenario, seeds);
             case TUNE ->
                     new Outcome(
                             "interrupted".equals(fields.get("ended")) ? "inconclusive" : "neutral",
@@ -189,7 +193,8 @@ record IndexEntry(Path folder, Kind kind, FileTime time) {
         };
     }
 
-    private static Outcome search(Map<String, String> fields, String scenario, String seeds) {
+    private static Outcome searchOutcome(
+            Map<String, String> fields, String scenario, String seeds) {
         var failed = fields.getOrDefault("runs.failed", "0");
         var counts = failed + " of " + fields.getOrDefault("runs.all", "0") + " runs failed";
         if (!failed.equals("0")) {
@@ -209,19 +214,19 @@ record IndexEntry(Path folder, Kind kind, FileTime time) {
                                 .formatted(counts, fields.getOrDefault("runs.inconclusive", "0")));
     }
 
-    private static Outcome damaged() {
+    private static Outcome damagedOutcome() {
         return new Outcome("inconclusive", "damaged", "", "", "the results file cannot be read");
     }
 
-    private String head() throws IOException {
-        try (var in = Files.newInputStream(folder.resolve(kind.file))) {
-            return new String(in.readNBytes(HEAD), StandardCharsets.UTF_8);
+    private String readHead() throws IOException {
+        try (var in = Files.newInputStream(directory.resolve(kind.resultFile))) {
+            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
         }
     }
 
     /// Flattens possibly truncated JSON into dotted paths such as `runs.failed`. The items of an
     /// array are joined with commas.
-    private static Map<String, String> fields(String text) {
+    private static Map<String, String> flattenJson(String text) {
         var fields = new LinkedHashMap<String, String>();
         var names = new ArrayDeque<String>();
         try (var parser = Json.parser(text.getBytes(StandardCharsets.UTF_8))) {

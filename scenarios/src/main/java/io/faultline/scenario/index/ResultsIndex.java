@@ -29,26 +29,26 @@ import java.util.stream.StreamSupport;
 ///
 /// Unlike results, the index is not deterministic: it shows file times, and changes with each
 /// command.
-public record ResultsIndex(Path folder) {
+public record ResultsIndex(Path directory) {
 
     /// The name of the page.
     public static final String NAME = "index.html";
 
     /// The default results directory.
-    public static final Path USUAL = Path.of("out");
+    public static final Path DEFAULT_DIRECTORY = Path.of("out");
 
-    private static final int MOST_LEVELS = 3;
-    private static final int MOST_ROWS = 200;
-    private static final DateTimeFormatter TIME =
+    private static final int MAX_DEPTH = 3;
+    private static final int MAX_ROWS = 200;
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /// Regenerates the index of the default directory, if the results were written there.
     ///
     /// @param results where results were written
-    public static void renew(Path results) throws IOException {
-        var usual = USUAL.toAbsolutePath().normalize();
+    public static void regenerate(Path results) throws IOException {
+        var usual = DEFAULT_DIRECTORY.toAbsolutePath().normalize();
         if (results.toAbsolutePath().normalize().startsWith(usual)) {
-            new ResultsIndex(USUAL).write();
+            new ResultsIndex(DEFAULT_DIRECTORY).write();
         }
     }
 
@@ -56,21 +56,21 @@ public record ResultsIndex(Path folder) {
     ///
     /// @return the page
     public Path write() throws IOException {
-        return WholeFile.write(folder.resolve(NAME), html());
+        return WholeFile.write(directory.resolve(NAME), html());
     }
 
     String html() throws IOException {
         var all = new ArrayList<IndexEntry>();
-        collect(folder, 0, all);
+        collect(directory, 0, all);
         all.sort(
-                Comparator.comparing(IndexEntry::time)
+                Comparator.comparing(IndexEntry::lastModified)
                         .reversed()
-                        .thenComparing(IndexEntry::folder));
+                        .thenComparing(IndexEntry::directory));
         var rows = new ArrayList<Row>();
-        for (var entry : all.subList(0, Math.min(MOST_ROWS, all.size()))) {
+        for (var entry : all.subList(0, Math.min(MAX_ROWS, all.size()))) {
             rows.add(new Row(entry, entry.outcome()));
         }
-        return CampaignHtml.page("results", html -> fill(rows, all.size(), html));
+        return CampaignHtml.page("results", html -> writeBody(rows, all.size(), html));
     }
 
     private record Row(IndexEntry entry, IndexEntry.Outcome outcome) {}
@@ -91,14 +91,14 @@ public record ResultsIndex(Path folder) {
         } catch (IOException | DirectoryIteratorException _) {
             return;
         }
-        if (level < MOST_LEVELS) {
+        if (level < MAX_DEPTH) {
             below.values().stream()
                     .filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
                     .forEach(file -> collect(file, level + 1, found));
         }
     }
 
-    private void fill(List<Row> rows, int all, Html html) {
+    private void writeBody(List<Row> rows, int all, Html html) {
         new Banner(
                         "neutral",
                         '≡',
@@ -113,8 +113,11 @@ public record ResultsIndex(Path folder) {
             return;
         }
         html.raw("<div class=\"card\">");
-        var table = html.table("results", rows).text("Verdict", "Kind", "Scenario", "Seeds", "");
-        table.text("Directory").numbers("Finished (UTC)").rows(row -> row(row, html));
+        var table =
+                html.table("results", rows).textColumns("Verdict", "Kind", "Scenario", "Seeds", "");
+        table.textColumns("Directory")
+                .numberColumns("Finished (UTC)")
+                .writeRows(row -> writeRow(row, html));
         html.raw("\n");
         if (all > rows.size()) {
             html.element("p", "… and " + Quantity.count(all - rows.size(), "older result") + ".");
@@ -122,30 +125,30 @@ public record ResultsIndex(Path folder) {
         html.raw("</div>\n");
     }
 
-    private void row(Row row, Html html) {
+    private void writeRow(Row row, Html html) {
         var outcome = row.outcome();
         var entry = row.entry();
         html.write("<td class=\"verdict\"><span class=\"badge %s\">", outcome.tone());
-        html.write("%s</span></td>", outcome.word());
+        html.write("%s</span></td>", outcome.verdict());
         html.element("td", entry.kind().name().toLowerCase(Locale.ROOT));
-        html.write("<td><a href=\"%s\">", address(entry.page()));
+        html.write("<td><a href=\"%s\">", relativeUrl(entry.linkTarget()));
         html.text(
                 outcome.scenario().isEmpty()
-                        ? folder.relativize(entry.folder()).toString()
+                        ? directory.relativize(entry.directory()).toString()
                         : outcome.scenario());
         html.raw("</a>");
-        outcome.sets().forEach(set -> html.write("<br><code>--set %s</code>", set));
+        outcome.overrides().forEach(set -> html.write("<br><code>--set %s</code>", set));
         html.raw("</td>");
         html.element("td", outcome.seeds());
-        html.element("td", outcome.remark());
-        html.element("td", folder.relativize(entry.folder()).toString());
-        html.number("Finished (UTC)", TIME.format(entry.time().toInstant()));
+        html.element("td", outcome.details());
+        html.element("td", directory.relativize(entry.directory()).toString());
+        html.numberCell("Finished (UTC)", TIME_FORMAT.format(entry.lastModified().toInstant()));
     }
 
     /// The relative URL from the index to a file.
-    private String address(Path file) {
+    private String relativeUrl(Path file) {
         var way =
-                StreamSupport.stream(folder.relativize(file).spliterator(), false)
+                StreamSupport.stream(directory.relativize(file).spliterator(), false)
                         .map(Path::toString)
                         .collect(Collectors.joining("/"));
         try {

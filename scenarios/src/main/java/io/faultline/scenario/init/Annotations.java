@@ -28,7 +28,7 @@ record Annotations(List<Annotation> all) {
                         .toList());
     }
 
-    Annotations and(Annotations more) {
+    Annotations concat(Annotations more) {
         return new Annotations(Stream.concat(all.stream(), more.all.stream()).toList());
     }
 

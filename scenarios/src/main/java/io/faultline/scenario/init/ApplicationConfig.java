@@ -65,7 +65,7 @@ final class ApplicationConfig {
     private ApplicationConfig(List<Document> documents, Map<String, String> environment) {
         this.documents = documents;
         this.environment = environment;
-        apply(List.of());
+        applyProfiles(List.of());
         var active =
                 activeProfiles().stream()
                         .flatMap(it ->
@@ -74,17 +74,19 @@ final class ApplicationConfig {
                                         list("spring.profiles.group." + it).stream()))
                         .toList();
         properties.clear();
-        apply(Stream.concat(list("spring.profiles.include").stream(), active.stream()).toList());
+        applyProfiles(
+                Stream.concat(list("spring.profiles.include").stream(), active.stream()).toList());
     }
 
-    private void apply(List<String> active) {
+    private void applyProfiles(List<String> active) {
         documents.stream()
                 .filter(it -> it.profiles.isEmpty())
                 .forEach(it -> properties.putAll(it.properties));
         documents.stream()
                 .filter(it -> it.profiles.isPresent() && it.appliesTo(active))
                 .forEach(it -> properties.putAll(it.properties));
-        environment.forEach((name, value) -> properties.put(key(name), new Property(name, value)));
+        environment.forEach(
+                (name, value) -> properties.put(normaliseKey(name), new Property(name, value)));
     }
 
     /// Reads the files of Spring Boot, Micronaut, Quarkus and MicroProfile.
@@ -139,14 +141,14 @@ final class ApplicationConfig {
                 flatten("", tree, flat, 0);
                 var selector =
                         Stream.of("spring.config.activate.on-profile", "spring.profiles")
-                                .flatMap(it -> Stream.ofNullable(flat.remove(key(it))))
+                                .flatMap(it -> Stream.ofNullable(flat.remove(normaliseKey(it))))
                                 .map(Property::value)
                                 .findFirst();
                 List.copyOf(flat.values()).stream()
                         .filter(it -> it.name.startsWith(QUARKUS_PROFILE))
                         .map(it ->
                                 new Property(it.name.substring(QUARKUS_PROFILE.length()), it.value))
-                        .forEach(it -> flat.put(key(it.name), it));
+                        .forEach(it -> flat.put(normaliseKey(it.name), it));
                 flat.keySet().removeIf(it -> it.startsWith("%"));
                 documents.add(
                         new Document(
@@ -185,24 +187,24 @@ final class ApplicationConfig {
             }
         } else if (value instanceof Collection<?> list) {
             into.put(
-                    key(name),
+                    normaliseKey(name),
                     new Property(
                             name,
                             list.stream().map(String::valueOf).collect(Collectors.joining(","))));
         } else if (value != null) {
-            into.put(key(name), new Property(name, value.toString().strip()));
+            into.put(normaliseKey(name), new Property(name, value.toString().strip()));
         }
     }
 
     /// A name in lower case, without separators.
-    static String key(String name) {
+    static String normaliseKey(String name) {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "").replace(".", "");
     }
 
     /// The same files with another value of an environment variable.
     ApplicationConfig with(String property, String value) {
         var changed = new LinkedHashMap<>(environment);
-        changed.put(variable(property), value);
+        changed.put(environmentVariable(property), value);
         return new ApplicationConfig(documents, changed);
     }
 
@@ -223,21 +225,21 @@ final class ApplicationConfig {
                 .toList();
     }
 
-    /// The keys of all settings, as [#key] forms them.
+    /// The keys of all settings, as [#normaliseKey] forms them.
     List<String> keys() {
         return List.copyOf(properties.keySet());
     }
 
     /// The name of a setting as it is written.
-    String name(String property) {
-        return Optional.ofNullable(properties.get(key(property)))
+    String originalName(String property) {
+        return Optional.ofNullable(properties.get(normaliseKey(property)))
                 .map(Property::name)
                 .orElse(property);
     }
 
     /// The environment variable that overrides a setting.
-    String variable(String property) {
-        return name(property)
+    String environmentVariable(String property) {
+        return originalName(property)
                 .toUpperCase(Locale.ROOT)
                 .replace("]", "")
                 .replaceAll("[^A-Z0-9]", "_");
@@ -252,12 +254,12 @@ final class ApplicationConfig {
     }
 
     /// A value in which the missing variables are empty.
-    String partial(String name) {
+    String partiallyResolved(String name) {
         return PropertyPlaceholders.resolve(raw(name).orElse(""), this::raw, new ArrayList<>());
     }
 
     private Optional<String> raw(String name) {
-        return Optional.ofNullable(properties.get(key(name))).map(Property::value);
+        return Optional.ofNullable(properties.get(normaliseKey(name))).map(Property::value);
     }
 
     private List<String> list(String name) {

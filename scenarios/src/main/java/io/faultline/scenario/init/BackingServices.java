@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class BackingServices {
 
     /// Client libraries of servers that Faultline does not provide.
-    private static final Map<String, String> UNSUPPORTED =
+    private static final Map<String, String> UNSUPPORTED_CLIENTS =
             new TreeMap<>(
                     Map.of(
                             "mssql-jdbc",
@@ -61,7 +61,7 @@ final class BackingServices {
     /// The new values of settings, by their names.
     final Map<String, String> overrides = new LinkedHashMap<>();
 
-    private final List<String> gaps = new ArrayList<>();
+    private final List<String> todoItems = new ArrayList<>();
     private final Dependencies dependencies;
     private final ApplicationConfig config;
     private final Function<ServiceKind, String> hostnames;
@@ -77,20 +77,20 @@ final class BackingServices {
         this.dependencies = dependencies;
         this.config = config;
         this.hostnames = hostnames;
-        sql();
-        connect(
+        configureSql();
+        addIfUsed(
                 ServiceKind.REDIS,
-                this::redis,
+                this::configureRedis,
                 "lettuce-core",
                 "jedis",
                 "redisson",
                 "vertx-redis-client");
-        connect(ServiceKind.MONGODB, this::mongoDb, "mongodb-driver-core");
-        connect(ServiceKind.KAFKA, this::kafka, "kafka-clients");
-        connect(ServiceKind.ZOOKEEPER, this::zooKeeper, "zookeeper");
-        UNSUPPORTED.forEach((jar, name) -> {
+        addIfUsed(ServiceKind.MONGODB, this::configureMongoDb, "mongodb-driver-core");
+        addIfUsed(ServiceKind.KAFKA, this::configureKafka, "kafka-clients");
+        addIfUsed(ServiceKind.ZOOKEEPER, this::configureZooKeeper, "zookeeper");
+        UNSUPPORTED_CLIENTS.forEach((jar, name) -> {
             if (dependencies.has(jar)) {
-                gaps.add(
+                todoItems.add(
                         "the project has a %s client, but there is no such service; add a JVM server under programs, or disable the client"
                                 .formatted(name));
             }
@@ -130,7 +130,9 @@ final class BackingServices {
     }
 
     private static List<String> urls(ApplicationConfig config, SqlDialect dialect) {
-        return config.keys().stream().filter(key -> dialect.matches(config.partial(key))).toList();
+        return config.keys().stream()
+                .filter(key -> dialect.matches(config.partiallyResolved(key)))
+                .toList();
     }
 
     Optional<Database> database() {
@@ -149,33 +151,39 @@ final class BackingServices {
     }
 
     /// What the user has to complete.
-    List<String> gaps() {
+    List<String> todoItems() {
         var unset =
                 config
-                        .required(overrides.keySet().stream().map(ApplicationConfig::key).toList())
+                        .required(
+                                overrides.keySet().stream()
+                                        .map(ApplicationConfig::normaliseKey)
+                                        .toList())
                         .stream();
         return Stream.concat(
-                        gaps.stream(),
+                        todoItems.stream(),
                         unset.map("set %s under environment; it has no default"::formatted))
                 .toList();
     }
 
     /// A driver that no URL names is an unused alternative, unless it is the first one and no URL
     /// names any.
-    private void sql() {
+    private void configureSql() {
         var dialects = SqlDialect.available(dependencies);
         var named = dialects.stream().filter(it -> !urls(config, it).isEmpty()).findFirst();
         named.or(() -> dialects.stream().findFirst())
                 .ifPresent(dialect ->
-                        connect(
+                        addIfUsed(
                                 dialect.service,
                                 host -> {
                                     var keys = urls(config, dialect);
                                     keys.forEach(key ->
-                                            set(key, dialect.onHost(config.partial(key), host)));
+                                            set(
+                                                    key,
+                                                    dialect.withHost(
+                                                            config.partiallyResolved(key), host)));
                                     var url =
                                             keys.stream()
-                                                    .map(config::partial)
+                                                    .map(config::partiallyResolved)
                                                     .findFirst()
                                                     .orElse("jdbc:" + dialect.scheme + ":");
                                     database =
@@ -186,7 +194,7 @@ final class BackingServices {
                                         if (dependencies.has(artifact)
                                                 && dependencies.readsEnvironment()) {
                                             if (keys.isEmpty()) {
-                                                set(names.getFirst(), dialect.onHost(url, host));
+                                                set(names.getFirst(), dialect.withHost(url, host));
                                             }
                                             names.stream()
                                                     .skip(1)
@@ -197,7 +205,7 @@ final class BackingServices {
                                 }));
     }
 
-    private void redis(String host) {
+    private void configureRedis(String host) {
         var port = Integer.toString(ServiceKind.REDIS.port());
         boolean hasAddress = false;
         for (var key : keys(it -> it.contains("redis"))) {
@@ -221,11 +229,11 @@ final class BackingServices {
     }
 
     /// The simulated server has no accounts, so the URL loses its credentials.
-    private void mongoDb(String host) {
-        var keys = keys(it -> config.partial(it).startsWith("mongodb"));
-        keys.removeIf(key -> !config.partial(key).contains("://"));
+    private void configureMongoDb(String host) {
+        var keys = keys(it -> config.partiallyResolved(it).startsWith("mongodb"));
+        keys.removeIf(key -> !config.partiallyResolved(key).contains("://"));
         for (var key : keys) {
-            var parts = config.partial(key).split("\\?")[0].split("/");
+            var parts = config.partiallyResolved(key).split("\\?")[0].split("/");
             set(key, "mongodb://" + host + "/" + (parts.length > 3 ? parts[3] : "test"));
         }
         if (keys.isEmpty() && dependencies.has("spring-data-mongodb")) {
@@ -240,7 +248,7 @@ final class BackingServices {
         }
     }
 
-    private void kafka(String host) {
+    private void configureKafka(String host) {
         var address = host + ":" + ServiceKind.KAFKA.port();
         keys(it -> it.endsWith("bootstrapservers") || it.endsWith("kafkabinderbrokers"))
                 .forEach(key -> set(key, address));
@@ -251,7 +259,7 @@ final class BackingServices {
         }
     }
 
-    private void zooKeeper(String host) {
+    private void configureZooKeeper(String host) {
         var address = host + ":" + ServiceKind.ZOOKEEPER.port();
         keys(it ->
                         it.contains("zookeeper")
@@ -269,13 +277,13 @@ final class BackingServices {
     }
 
     void set(String property, String value) {
-        overrides.put(config.name(property), value);
+        overrides.put(config.originalName(property), value);
     }
 
     /// Adds a service, unless artifacts are given and the module has none of them.
     ///
     /// @param configure sets the settings for the service's host
-    private void connect(ServiceKind service, Consumer<String> configure, String... artifacts) {
+    private void addIfUsed(ServiceKind service, Consumer<String> configure, String... artifacts) {
         if (artifacts.length > 0 && !dependencies.has(artifacts)) {
             return;
         }
@@ -290,7 +298,7 @@ final class BackingServices {
                 && (overrides.size() == before
                         || !dependencies.readsEnvironment()
                                 && !dependencies.has("dropwizard-core"))) {
-            gaps.add(
+            todoItems.add(
                     "make the program connect to %s:%s, through its environment, properties or arguments"
                             .formatted(host, service.port()));
         }

@@ -30,7 +30,7 @@ sealed interface ClientDraft permits WritingClient, ReadingClient {
     String evidence();
 
     /// The request to correct if it fails its trial.
-    String suspect(boolean hasWritten);
+    String suspectRequest(boolean hasWritten);
 
     /// Whether it logs in with an account that it does not create.
     default boolean needsAccount() {

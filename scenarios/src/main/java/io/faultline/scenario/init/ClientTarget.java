@@ -8,13 +8,13 @@ import java.util.Map;
 ///
 /// @param name that of the program
 /// @param headers those of every request
-/// @param account the header of a fixed account, for a service without a login; may be empty
+/// @param accountHeader the header of a fixed account, for a service without a login; may be empty
 record ClientTarget(
         String name,
         int port,
         boolean usesTls,
         Map<String, String> headers,
-        Map<String, String> account,
+        Map<String, String> accountHeader,
         ServiceApi api) {
 
     /// The client's `http` settings.

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 
 /// A project in Node.js, Python or Go: how it starts, and which packages it depends on.
 ///
-/// @param sign the file by which it was recognised
-/// @param before the commands that prepare its database
+/// @param markerFile the file by which it was recognised
+/// @param setupCommands the commands that prepare its database
 /// @param packages the names of its dependencies, in lower case
 /// @param notes what limits the meaning of a search
 record CommandProject(
-        Path sign,
+        Path markerFile,
         List<String> command,
-        List<List<String>> before,
+        List<List<String>> setupCommands,
         Set<String> packages,
         List<String> notes) {
 

@@ -29,32 +29,33 @@ import java.util.stream.Stream;
 /// services.
 public final class CommandStack implements Stack {
 
-    private static final List<String> EXAMPLES =
+    private static final List<String> EXAMPLE_ENV_FILES =
             List.of(".env.example", ".env.sample", ".env.template", "example.env");
-    private static final List<Integer> USUAL_PORTS =
+    private static final List<Integer> COMMON_PORTS =
             List.of(CommandProject.PORT, 3000, 8000, 5000, 4000);
-    private static final List<String> WORKERS = List.of("celery", "rq", "dramatiq", "huey");
+    private static final List<String> WORKER_PACKAGES = List.of("celery", "rq", "dramatiq", "huey");
 
-    private final Path directory;
-    private final Path folder;
+    private final Path projectDirectory;
+    private final Path scenarioDirectory;
     private final CommandProject project;
     private final String name;
     private final List<ServiceClients> services;
-    private final Map<String, String> configured = new LinkedHashMap<>();
+    private final Map<String, String> configuredVariables = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final List<String> notes;
-    private final Set<Integer> ports = new LinkedHashSet<>(USUAL_PORTS);
+    private final Set<Integer> ports = new LinkedHashSet<>(COMMON_PORTS);
     private final Map<String, String> forward = new TreeMap<>();
     private final Map<String, ServiceClients> aliases = new TreeMap<>();
 
-    private CommandStack(Path directory, Path folder, CommandProject project) throws IOException {
-        this.directory = directory;
-        this.folder = folder;
+    private CommandStack(Path projectDirectory, Path scenarioDirectory, CommandProject project)
+            throws IOException {
+        this.projectDirectory = projectDirectory;
+        this.scenarioDirectory = scenarioDirectory;
         this.project = project;
-        var own = ScenarioDraft.hostname("" + directory.getFileName());
+        var own = ScenarioDraft.hostname("" + projectDirectory.getFileName());
         name =
                 own.isEmpty()
-                                || ScenarioDraft.RESERVED.contains(own)
+                                || ScenarioDraft.RESERVED_NAMES.contains(own)
                                 || ScenarioDraft.HOSTS.containsValue(own)
                         ? "app"
                         : own;
@@ -63,10 +64,11 @@ public final class CommandStack implements Stack {
         services =
                 ServiceClients.ALL.stream()
                         .filter(it ->
-                                it.isIn(project.packages())
-                                        || configured.values().stream().anyMatch(it::isAt))
+                                it.isUsedBy(project.packages())
+                                        || configuredVariables.values().stream()
+                                                .anyMatch(it::matchesUrl))
                         .toList();
-        setUsualVariables();
+        setConventionalVariables();
     }
 
     /// The project in a directory; empty if there is none that `init` can start.
@@ -85,28 +87,31 @@ public final class CommandStack implements Stack {
     /// A program reads its own `.env`, whose values so stay out of the scenario. It cannot see one
     /// in the repository above it, and does not read an example.
     private void readVariables() throws IOException {
-        var own = directory.resolve(".env");
+        var own = projectDirectory.resolve(".env");
         var above =
-                Stream.of(directory.resolveSibling(".env"))
+                Stream.of(projectDirectory.resolveSibling(".env"))
                         .filter(it -> Files.exists(it.resolveSibling(".git")));
         var file =
-                Stream.of(Stream.of(own), EXAMPLES.stream().map(directory::resolve), above)
+                Stream.of(
+                                Stream.of(own),
+                                EXAMPLE_ENV_FILES.stream().map(projectDirectory::resolve),
+                                above)
                         .flatMap(it -> it)
                         .filter(Files::isRegularFile)
                         .findFirst();
         if (file.isPresent()) {
-            configured.putAll(EnvFile.variables(CommandProject.text(file.get())));
-            configured.values().removeIf(String::isEmpty);
+            configuredVariables.putAll(EnvFile.variables(CommandProject.text(file.get())));
+            configuredVariables.values().removeIf(String::isEmpty);
             if (!file.get().equals(own)) {
-                environment.putAll(configured);
+                environment.putAll(configuredVariables);
                 notes.add(
                         "environment has the values of %s; remove any secrets before you commit the scenario"
-                                .formatted(folder.relativize(file.get())));
+                                .formatted(scenarioDirectory.relativize(file.get())));
             }
         }
     }
 
-    private void setUsualVariables() throws IOException {
+    private void setConventionalVariables() throws IOException {
         var usual =
                 new TreeMap<>(
                         Map.of(
@@ -120,7 +125,8 @@ public final class CommandStack implements Stack {
                                 usual.putIfAbsent(variable, value.formatted(service.host()))));
         var mentioned = new HashSet<String>();
         for (var file :
-                CommandProject.sources(directory, ".js", ".mjs", ".cjs", ".ts", ".py", ".go")) {
+                CommandProject.sources(
+                        projectDirectory, ".js", ".mjs", ".cjs", ".ts", ".py", ".go")) {
             var text = CommandProject.text(file);
             // In Node.js, process.env.PORT; elsewhere, the name is quoted or is a field of a
             // settings class.
@@ -134,7 +140,8 @@ public final class CommandStack implements Stack {
                                     .anyMatch(text::contains))
                     .forEach(mentioned::add);
         }
-        usual.keySet().removeIf(it -> !mentioned.contains(it) || configured.containsKey(it));
+        usual.keySet()
+                .removeIf(it -> !mentioned.contains(it) || configuredVariables.containsKey(it));
         environment.putAll(usual);
     }
 
@@ -144,15 +151,17 @@ public final class CommandStack implements Stack {
     }
 
     @Override
-    public Path folder() {
-        return folder;
+    public Path scenarioDirectory() {
+        return scenarioDirectory;
     }
 
     @Override
     public Map<String, Object> settings(boolean isReplicated) {
         var program = ScenarioDraft.map("command", escaped(project.command()));
-        if (!directory.equals(folder)) {
-            program.put("directory", ProgramDraft.escaped("" + folder.relativize(directory)));
+        if (!projectDirectory.equals(scenarioDirectory)) {
+            program.put(
+                    "directory",
+                    ProgramDraft.escaped("" + scenarioDirectory.relativize(projectDirectory)));
         }
         if (isReplicated) {
             program.put("replicas", 2);
@@ -160,7 +169,9 @@ public final class CommandStack implements Stack {
         program.put("restartAfter", "1s");
         program.put(
                 "before",
-                project.before().stream().map(it -> Map.of("command", escaped(it))).toList());
+                project.setupCommands().stream()
+                        .map(it -> Map.of("command", escaped(it)))
+                        .toList());
         var variables = new LinkedHashMap<>(environment);
         variables.replaceAll((_, value) -> ProgramDraft.escaped(value));
         program.put("environment", variables);
@@ -199,7 +210,7 @@ public final class CommandStack implements Stack {
     }
 
     @Override
-    public Duration longestStart() {
+    public Duration maxStartupTime() {
         return Duration.ofSeconds(20);
     }
 
@@ -226,7 +237,8 @@ public final class CommandStack implements Stack {
             }
         }
         boolean hasOtherPort =
-                survey.all(ProbeFinding.Page.class).isEmpty() && ports.addAll(survey.ports(name));
+                survey.findingsOfType(ProbeFinding.Page.class).isEmpty()
+                        && ports.addAll(survey.ports(name));
         return hasOtherPort || forward.size() + aliases.size() > before;
     }
 
@@ -234,19 +246,20 @@ public final class CommandStack implements Stack {
     private Optional<ServiceClients> serviceAt(String host) {
         return services.stream()
                 .filter(service ->
-                        configured.values().stream()
+                        configuredVariables.values().stream()
                                 .anyMatch(it ->
-                                        service.isAt(it)
+                                        service.matchesUrl(it)
                                                 && List.of(it.split("[/:@,?]")).contains(host)))
                 .findFirst()
                 .or(() ->
                         services.stream()
                                 .filter(it ->
-                                        it.words().stream().anyMatch(host::contains)
+                                        it.hostNameFragments().stream().anyMatch(host::contains)
                                                 && host.matches("[a-z][a-z0-9_-]*"))
                                 .min(
-                                        Comparator.comparing(
-                                                it -> !host.contains(it.words().getFirst()))));
+                                        Comparator.comparing(it ->
+                                                !host.contains(
+                                                        it.hostNameFragments().getFirst()))));
     }
 
     @Override
@@ -256,9 +269,9 @@ public final class CommandStack implements Stack {
                 "%s: %s, started with %s"
                         .formatted(
                                 name,
-                                folder.relativize(project.sign()),
+                                scenarioDirectory.relativize(project.markerFile()),
                                 String.join(" ", project.command())));
-        project.before()
+        project.setupCommands()
                 .forEach(it -> lines.add("%s: migration %s".formatted(name, String.join(" ", it))));
         services.forEach(
                 it -> lines.add(it.host() + ": " + io.faultline.model.Kind.name(it.kind())));
@@ -271,8 +284,8 @@ public final class CommandStack implements Stack {
     }
 
     @Override
-    public List<String> gaps() {
-        return WORKERS.stream()
+    public List<String> todoItems() {
+        return WORKER_PACKAGES.stream()
                 .filter(project.packages()::contains)
                 .map(
                         "the project uses %s; add its worker under programs, or no job will run"

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record ComposeFile(List<Service> services) {
 
     /// By the last part of the name of an image.
-    private static final Map<String, ServiceKind> IMAGES =
+    private static final Map<String, ServiceKind> KINDS_BY_IMAGE =
             Map.of(
                     "postgres",
                     ServiceKind.POSTGRES,
@@ -56,7 +56,7 @@ record ComposeFile(List<Service> services) {
             List<Path> initScripts) {
 
         Optional<ServiceKind> kind() {
-            return Optional.ofNullable(IMAGES.get(image));
+            return Optional.ofNullable(KINDS_BY_IMAGE.get(image));
         }
     }
 
@@ -64,30 +64,30 @@ record ComposeFile(List<Service> services) {
     static ComposeFile read(List<Path> files) {
         var services = new ArrayList<Service>();
         for (var file : files) {
-            var project = ComposeReader.readAlone(file);
+            var project = ComposeReader.readInIsolation(file);
             project.services().forEach(it -> services.add(service(file, project, it)));
         }
         return new ComposeFile(services);
     }
 
     /// The service that runs a module: it is built from its directory, or has one of its names.
-    Optional<Service> running(Path module, Collection<String> names) {
-        var wanted = names.stream().map(ComposeFile::plain).toList();
+    Optional<Service> serviceForModule(Path module, Collection<String> names) {
+        var wanted = names.stream().map(ComposeFile::normaliseName).toList();
         return services.stream()
                 .filter(it -> it.kind().isEmpty())
                 .filter(it ->
                         it.context.equals(Optional.of(module))
-                                || wanted.contains(plain(it.image))
-                                || wanted.contains(plain(it.name)))
+                                || wanted.contains(normaliseName(it.image))
+                                || wanted.contains(normaliseName(it.name)))
                 .findFirst();
     }
 
     /// The first service of a kind.
-    Optional<Service> providing(ServiceKind kind) {
+    Optional<Service> serviceOfKind(ServiceKind kind) {
         return services.stream().filter(it -> it.kind().equals(Optional.of(kind))).findFirst();
     }
 
-    private static String plain(String name) {
+    private static String normaliseName(String name) {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 

@@ -34,11 +34,11 @@ import java.util.stream.Stream;
 /// The services of a Compose file: which of them takes the traffic, and which have databases.
 public final class ComposeStack implements Stack {
 
-    private static final List<String> PROXIES =
+    private static final List<String> PROXY_IMAGES =
             List.of("nginx", "traefik", "caddy", "haproxy", "envoy", "httpd", "proxy");
 
     /// The images of tools with which developers look at other services.
-    private static final List<String> TOOLS =
+    private static final List<String> TOOL_IMAGES =
             List.of(
                     "adminer",
                     "pgadmin",
@@ -51,7 +51,7 @@ public final class ComposeStack implements Stack {
                     "portainer");
 
     /// Those of databases, brokers, caches, mail sinks, debuggers and their dashboards.
-    private static final Set<Integer> OTHER_PORTS =
+    private static final Set<Integer> INFRASTRUCTURE_PORTS =
             Set.of(
                     22, 25, 1025, 1080, 1433, 2181, 2379, 3306, 4222, 5432, 5555, 5672, 5678, 6379,
                     7700, 8025, 8222, 9092, 9200, 9229, 11_211, 15_672, 16_686, 27_017);
@@ -59,24 +59,25 @@ public final class ComposeStack implements Stack {
     /// The setting that names the files: one path, or a list.
     private final Object files;
 
-    private final Path folder;
+    private final Path scenarioDirectory;
     private final ComposeProject project;
     private final List<ComposeService> services = new ArrayList<>();
     private final List<String> excluded = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final List<String> gaps = new ArrayList<>();
+    private final List<String> todoItems = new ArrayList<>();
     private final Set<Address> addresses = new LinkedHashSet<>();
 
     /// The command that creates the tables, by the host that runs it.
     private final Map<String, List<String>> migrations = new TreeMap<>();
 
-    private ComposeStack(ComposeSelection selection, Path folder, ComposeProject project) {
+    private ComposeStack(
+            ComposeSelection selection, Path scenarioDirectory, ComposeProject project) {
         var paths =
                 selection.files().stream()
-                        .map(it -> ProgramDraft.escaped("" + folder.relativize(it)))
+                        .map(it -> ProgramDraft.escaped("" + scenarioDirectory.relativize(it)))
                         .toList();
         this.files = selection.findsOverride() ? paths.getFirst() : paths;
-        this.folder = folder;
+        this.scenarioDirectory = scenarioDirectory;
         this.project = project;
         project.services().forEach(this::select);
         applications()
@@ -95,7 +96,7 @@ public final class ComposeStack implements Stack {
     }
 
     /// The files that `COMPOSE_FILE` lists, as for `docker compose`.
-    public static List<Path> namedFiles(Path directory, Map<String, String> environment) {
+    public static List<Path> filesFromEnvironment(Path directory, Map<String, String> environment) {
         return Stream.of(
                         environment
                                 .getOrDefault("COMPOSE_FILE", "")
@@ -117,7 +118,7 @@ public final class ComposeStack implements Stack {
     /// @throws ScenarioException if a file is invalid
     public static Optional<ComposeStack> in(
             Path directory, Path folder, Map<String, String> environment) {
-        var named = namedFiles(directory, environment);
+        var named = filesFromEnvironment(directory, environment);
         var selection =
                 named.isEmpty()
                         ? ComposeSelection.defaultFile(directory).map(ComposeSelection::of)
@@ -139,7 +140,7 @@ public final class ComposeStack implements Stack {
     }
 
     /// The Compose files in and below a directory, for the user to choose from.
-    public static List<Path> otherFiles(Path directory) {
+    public static List<Path> candidateFiles(Path directory) {
         return DescriptorFiles.in(directory, 3).stream()
                 .map(directory::relativize)
                 .filter(it -> DescriptorFiles.isYaml(it) && it.toString().contains("compose"))
@@ -153,7 +154,7 @@ public final class ComposeStack implements Stack {
                         || project.services().stream()
                                 .flatMap(it -> it.dependsOn().stream())
                                 .anyMatch(it -> it.service().equals(service.name()));
-        if (!isNeeded && TOOLS.stream().anyMatch(service.image()::contains)) {
+        if (!isNeeded && TOOL_IMAGES.stream().anyMatch(service.image()::contains)) {
             excluded.add(service.name());
             notes.add(
                     "%s is left out, because it is a tool for developers"
@@ -164,7 +165,7 @@ public final class ComposeStack implements Stack {
         for (var key : service.unsupported()) {
             if (key.isRefused()) {
                 excluded.add(service.name() + "." + key.key());
-                gaps.add(
+                todoItems.add(
                         "check that %s works without %s, which is left out: %s"
                                 .formatted(service.name(), key.key(), key.reason()));
             }
@@ -172,7 +173,7 @@ public final class ComposeStack implements Stack {
     }
 
     private Stream<ComposeService> applications() {
-        return services.stream().filter(it -> server(it).named().isEmpty());
+        return services.stream().filter(it -> server(it).kindFromImageName().isEmpty());
     }
 
     /// Whether it has more than the servers for a program that runs outside it.
@@ -182,7 +183,8 @@ public final class ComposeStack implements Stack {
 
     private static Stream<ComposeService.Port> ports(ComposeService service) {
         return service.ports().stream()
-                .filter(it -> it.protocol().equals("tcp") && !OTHER_PORTS.contains(it.target()));
+                .filter(it ->
+                        it.protocol().equals("tcp") && !INFRASTRUCTURE_PORTS.contains(it.target()));
     }
 
     private static boolean isPublished(ComposeService service) {
@@ -191,7 +193,8 @@ public final class ComposeStack implements Stack {
 
     private static boolean isProxy(ComposeService service) {
         var image = service.image().substring(service.image().lastIndexOf('/') + 1);
-        return PROXIES.stream().anyMatch(it -> image.contains(it) || service.name().contains(it));
+        return PROXY_IMAGES.stream()
+                .anyMatch(it -> image.contains(it) || service.name().contains(it));
     }
 
     private static Stream<URI> healthUrls(ComposeService service) {
@@ -199,7 +202,7 @@ public final class ComposeStack implements Stack {
                 .flatMap(it -> it.test().stream())
                 .flatMap(it -> Stream.of(it.split("[\\s'\"]")))
                 .flatMap(it -> ProgramDraft.httpUrl(it).stream())
-                .filter(it -> !OTHER_PORTS.contains(it.getPort()));
+                .filter(it -> !INFRASTRUCTURE_PORTS.contains(it.getPort()));
     }
 
     private static String host(ComposeService service) {
@@ -216,7 +219,8 @@ public final class ComposeStack implements Stack {
 
     private static ContainerServer server(ComposeService service) {
         return new ContainerServer(
-                new ImageSettings(service.image(), Optional.empty(), Optional.empty()).server(),
+                new ImageSettings(service.image(), Optional.empty(), Optional.empty())
+                        .impliedServiceKind(),
                 service.environment(),
                 service.command().orElse(List.of()));
     }
@@ -229,8 +233,8 @@ public final class ComposeStack implements Stack {
     }
 
     @Override
-    public Path folder() {
-        return folder;
+    public Path scenarioDirectory() {
+        return scenarioDirectory;
     }
 
     @Override
@@ -274,7 +278,7 @@ public final class ComposeStack implements Stack {
 
     /// Many images create their first account from variables such as `ADMIN_USERNAME`.
     @Override
-    public Optional<String> account() {
+    public Optional<String> adminAuthorization() {
         return applications()
                 .map(ComposeService::environment)
                 .flatMap(variables ->
@@ -288,7 +292,7 @@ public final class ComposeStack implements Stack {
                                                                 password.replace("PASSWORD", it)))
                                                 .filter(Objects::nonNull)
                                                 .map(user ->
-                                                        ProgramDraft.basic(
+                                                        ProgramDraft.basicAuthorization(
                                                                 user
                                                                         + ":"
                                                                         + variables.get(
@@ -301,7 +305,7 @@ public final class ComposeStack implements Stack {
         var databases = new ArrayList<Database>();
         for (var service : services) {
             var server = server(service);
-            server.named()
+            server.kindFromImageName()
                     .filter(Database::canBeRead)
                     .filter(_ -> service.replicas() == 1)
                     .ifPresent(kind -> {
@@ -319,13 +323,13 @@ public final class ComposeStack implements Stack {
 
     /// A service may wait for several health checks, at intervals of 30 seconds by default.
     @Override
-    public Duration longestStart() {
+    public Duration maxStartupTime() {
         return Duration.ofSeconds(addresses.isEmpty() ? 45 : 120);
     }
 
     @Override
     public boolean adapt(Survey survey) {
-        return survey.all(ProbeFinding.Column.class).isEmpty() && addMigration()
+        return survey.findingsOfType(ProbeFinding.Column.class).isEmpty() && addMigration()
                 || addPorts(survey);
     }
 
@@ -354,13 +358,13 @@ public final class ComposeStack implements Stack {
 
     /// If no declared port has answered, the ports on which the services have listened are tried.
     private boolean addPorts(Survey survey) {
-        return survey.all(ProbeFinding.Page.class).isEmpty()
+        return survey.findingsOfType(ProbeFinding.Page.class).isEmpty()
                 && addresses.addAll(
                         applications()
                                 .map(ComposeStack::host)
                                 .flatMap(host ->
                                         survey.ports(firstHost(host)).stream()
-                                                .filter(it -> !OTHER_PORTS.contains(it))
+                                                .filter(it -> !INFRASTRUCTURE_PORTS.contains(it))
                                                 .map(port -> new Address(host, port)))
                                 .toList());
     }
@@ -372,7 +376,7 @@ public final class ComposeStack implements Stack {
                 "%s: services %s"
                         .formatted(
                                 project.files().stream()
-                                        .map(it -> "" + folder.relativize(it))
+                                        .map(it -> "" + scenarioDirectory.relativize(it))
                                         .collect(Collectors.joining(" and ")),
                                 services.stream()
                                         .map(ComposeService::name)
@@ -388,7 +392,7 @@ public final class ComposeStack implements Stack {
     }
 
     @Override
-    public List<String> gaps() {
-        return gaps;
+    public List<String> todoItems() {
+        return todoItems;
     }
 }

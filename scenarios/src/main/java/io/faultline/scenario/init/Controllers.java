@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// those that a controller inherits from a base class or a generated interface.
 final class Controllers {
 
-    private static final List<String> PACKAGES =
+    private static final List<String> ANNOTATION_PACKAGES =
             List.of(
                     "org.springframework.web.bind.annotation",
                     "jakarta.ws.rs",
@@ -39,7 +39,7 @@ final class Controllers {
     /// client, and is ignored.
     static List<HttpRoute> routes(ProjectModule module) throws IOException {
         try (var classes = new ProjectClasses(module)) {
-            var own = classes.own();
+            var own = classes.projectClasses();
             var application =
                     own.stream()
                             .flatMap(it ->
@@ -95,7 +95,7 @@ final class Controllers {
         for (int i = 0; i < signature.arguments().size(); i++) {
             var type = owner.resolve(signature.arguments().get(i));
             var all = Annotations.ofParameter(method, i);
-            var own = all.in(PACKAGES);
+            var own = all.in(ANNOTATION_PACKAGES);
             var name =
                     own.named(
                                     "RequestHeader",
@@ -167,7 +167,7 @@ final class Controllers {
     }
 
     private static Annotations annotations(AttributedElement element) {
-        return Annotations.of(element).in(PACKAGES);
+        return Annotations.of(element).in(ANNOTATION_PACKAGES);
     }
 
     private static Supplier<Optional<String>> parameterName(MethodModel method, int index) {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /// Finds the Docker Compose files and possible OpenAPI documents in a user's project, for `init`.
 final class DescriptorFiles {
 
-    private static final int DEPTH = 6;
-    private static final Set<String> SKIPPED =
+    private static final int MAX_DEPTH = 6;
+    private static final Set<String> SKIPPED_DIRECTORIES =
             Set.of("target", "build", "out", "node_modules", "test");
 
     private DescriptorFiles() {}
@@ -36,15 +36,15 @@ final class DescriptorFiles {
                     entries.stream()
                             .filter(it ->
                                     Files.isDirectory(it, LinkOption.NOFOLLOW_LINKS)
-                                            && !SKIPPED.contains(name(it))
+                                            && !SKIPPED_DIRECTORIES.contains(name(it))
                                             && !name(it).startsWith("."))
                             .toList();
         }
         return files;
     }
 
-    static List<Path> compose(Path directory) {
-        return in(directory, DEPTH).stream()
+    static List<Path> findComposeFiles(Path directory) {
+        return in(directory, MAX_DEPTH).stream()
                 .filter(DescriptorFiles::isYaml)
                 .filter(it ->
                         name(it).startsWith("compose")
@@ -53,8 +53,8 @@ final class DescriptorFiles {
                 .toList();
     }
 
-    static List<Path> openApi(Path directory) {
-        return in(directory, DEPTH).stream()
+    static List<Path> findOpenApiFiles(Path directory) {
+        return in(directory, MAX_DEPTH).stream()
                 .filter(it -> isYaml(it) || name(it).endsWith(".json"))
                 .filter(it ->
                         name(it).contains("api")

@@ -40,8 +40,9 @@ final class DraftRun {
     /// Why a trial has failed.
     ///
     /// @param setting the path of the setting to edit
-    /// @param isStart whether a program could not start, which no other client would change
-    record Failure(String setting, String cause, boolean isStart) {}
+    /// @param isStartupFailure whether a program could not start, which no other client would
+    ///   change
+    record Failure(String setting, String cause, boolean isStartupFailure) {}
 
     private DraftRun(Scenario scenario, Map<String, ClientDraft> clients) {
         system = scenario.system();
@@ -83,7 +84,11 @@ final class DraftRun {
                                         "verify",
                                         "4s"));
         return new DraftRun(
-                build(scenario.system(isReplicated) + rest, scenario.folder(), progress), clients);
+                build(
+                        scenario.systemYaml(isReplicated) + rest,
+                        scenario.scenarioDirectory(),
+                        progress),
+                clients);
     }
 
     /// @throws ScenarioException if the draft is invalid, or a program cannot be prepared
@@ -95,7 +100,7 @@ final class DraftRun {
     }
 
     /// The clients that have written an id and found it in their list.
-    List<ClientDraft> ready() {
+    List<ClientDraft> readyClients() {
         var names =
                 Annotation.in(run.result().trace(), ClientStatus.class).stream()
                         .filter(it -> it.value().status() == Status.READY)
@@ -104,8 +109,8 @@ final class DraftRun {
         return clients.keySet().stream().filter(names::contains).map(clients::get).toList();
     }
 
-    List<String> unreached() {
-        return UnreachedAddresses.sentences(system, run.remains());
+    List<String> unreachedAddresses() {
+        return UnreachedAddresses.descriptions(system, run.remains());
     }
 
     Optional<Failure> failure() {
@@ -121,12 +126,13 @@ final class DraftRun {
         }
         return run.falseStart()
                 .map(start ->
-                        new Failure("programs." + program(start.program()), start.sentence(), true))
+                        new Failure(
+                                "programs." + program(start.program()), start.description(), true))
                 .or(() ->
                         Optional.of(run.result().verdict())
                                 .filter(it ->
                                         !clients.isEmpty() && it.exitCodeAllowingVacuous() != 0)
-                                .map(_ -> ofClient()));
+                                .map(_ -> clientFailure()));
     }
 
     private String program(String host) {
@@ -137,7 +143,7 @@ final class DraftRun {
                 .orElse(host);
     }
 
-    private Failure ofClient() {
+    private Failure clientFailure() {
         var open =
                 run.result().verdict().judgements().stream()
                         .filter(it ->
@@ -164,10 +170,10 @@ final class DraftRun {
                                 trace,
                                 host -> program(host).equals(draft.target().name()),
                                 decisive.map(it -> it.witness().orElse(0)).orElse(0))
-                        .filter(_ -> ready().isEmpty())
+                        .filter(_ -> readyClients().isEmpty())
                         .map(it -> "; %s printed: %s".formatted(draft.target().name(), it));
         return new Failure(
-                "clients." + ClientDraft.NAME + "." + draft.suspect(hasWritten),
+                "clients." + ClientDraft.NAME + "." + draft.suspectRequest(hasWritten),
                 finding + thrown.orElse(""),
                 false);
     }

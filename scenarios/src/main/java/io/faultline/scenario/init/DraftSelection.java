@@ -39,13 +39,14 @@ public final class DraftSelection {
         this.progress = progress;
         var clients = scenario.clients().stream().limit(MAX_CLIENTS).toList();
         progress.accept("trying the draft without faults");
-        choose(clients.stream().findFirst().or(scenario::fallback));
-        if (trial.failure().filter(it -> !it.isStart()).isPresent() && clients.size() > 1) {
+        choose(clients.stream().findFirst().or(scenario::fallbackClient));
+        if (trial.failure().filter(it -> !it.isStartupFailure()).isPresent()
+                && clients.size() > 1) {
             tryOthers(clients.subList(1, clients.size()));
         }
         if (!clients.isEmpty() && !choice.client().orElseThrow().needsAccount()) {
             trial.failure()
-                    .filter(it -> !it.isStart() && scenario.fallback().isPresent())
+                    .filter(it -> !it.isStartupFailure() && scenario.fallbackClient().isPresent())
                     .ifPresent(this::fallBack);
         }
         if (scenario.canBeReplicated() && trial.failure().isEmpty()) {
@@ -72,7 +73,7 @@ public final class DraftSelection {
                 "no drafted write passed its trial; the best one failed with: "
                         + Quantity.inMilliseconds(failure.cause()));
         progress.accept("trying a client that only reads");
-        choose(scenario.fallback());
+        choose(scenario.fallbackClient());
     }
 
     private void tryOthers(List<ClientDraft> others) {
@@ -80,7 +81,7 @@ public final class DraftSelection {
         var ready =
                 others.size() == 1
                         ? others
-                        : DraftRun.of(scenario, others, false, progress).ready();
+                        : DraftRun.of(scenario, others, false, progress).readyClients();
         var first = choice;
         var firstTrial = trial;
         for (var client : ready.stream().limit(MAX_CONFIRMATIONS).toList()) {
@@ -91,7 +92,7 @@ public final class DraftSelection {
         }
         choice = first;
         trial = firstTrial;
-        if (scenario.fallback().isEmpty()
+        if (scenario.fallbackClient().isEmpty()
                 && trial.failure().filter(it -> it.setting().endsWith("setup")).isPresent()) {
             // A registration does not give access, so the user has to name an account.
             others.stream()
@@ -121,13 +122,13 @@ public final class DraftSelection {
     }
 
     /// The addresses that the programs never reached in the deciding trial, one line each.
-    public List<String> unreached() {
-        return trial.unreached();
+    public List<String> unreachedAddresses() {
+        return trial.unreachedAddresses();
     }
 
     /// What the user has to complete, one line each.
-    public List<String> gaps() {
-        return scenario.gaps(choice);
+    public List<String> todoItems() {
+        return scenario.todoItems(choice);
     }
 
     /// What the trial shows if it has passed; empty if the scenario has no client.
@@ -145,7 +146,7 @@ public final class DraftSelection {
         return trial.failure()
                 .map(it ->
                         ""
-                                + places.near(it.setting())
+                                + places.nearestPosition(it.setting())
                                         .problem(Quantity.inMilliseconds(it.cause())));
     }
 

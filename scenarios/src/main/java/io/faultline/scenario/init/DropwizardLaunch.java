@@ -33,7 +33,7 @@ record DropwizardLaunch(Path file, ApplicationConfig config) {
                 if (Stream.of("server.", "database.")
                         .anyMatch(section ->
                                 config.keys().stream()
-                                        .map(config::name)
+                                        .map(config::originalName)
                                         .anyMatch(it -> it.startsWith(section)))) {
                     return Optional.of(new DropwizardLaunch(file, config));
                 }

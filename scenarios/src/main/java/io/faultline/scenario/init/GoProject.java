@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /// Builds the server of a Go module with the user's `go`, which also lists its imports.
 final class GoProject {
 
-    private static final String EXECUTABLE = ScenarioDraft.FILES + "/server";
+    private static final String EXECUTABLE = ScenarioDraft.FILES_DIRECTORY + "/server";
 
     /// For each command, a line with its import path and all that it imports.
-    private static final String COMMANDS =
+    private static final String GO_LIST_TEMPLATE =
             "{{if eq .Name \"main\"}}command {{.ImportPath}} {{join .Deps \" \"}}{{end}}";
 
     private GoProject() {}
@@ -35,7 +35,7 @@ final class GoProject {
         progress.accept("building " + directory + " with go");
         // Of several commands, the server is taken to be the one with the most imports.
         var server =
-                go(directory, "list", "-f", COMMANDS, "./...")
+                runGo(directory, "list", "-f", GO_LIST_TEMPLATE, "./...")
                         .lines()
                         .map(it -> List.of(it.split(" ")))
                         .filter(it -> it.getFirst().equals("command"))
@@ -46,7 +46,7 @@ final class GoProject {
             return Optional.empty();
         }
         var main = server.get().get(1);
-        go(directory, "build", "-o", EXECUTABLE, main);
+        runGo(directory, "build", "-o", EXECUTABLE, main);
         return Optional.of(
                 new CommandProject(
                         file,
@@ -58,11 +58,11 @@ final class GoProject {
                                         .formatted(EXECUTABLE, main))));
     }
 
-    private static String go(Path directory, String... arguments) throws IOException {
+    private static String runGo(Path directory, String... arguments) throws IOException {
         var command = Stream.concat(Stream.of("go"), Stream.of(arguments)).toList();
         Process process;
         try {
-            process = BuildEnvironment.current().process(command, directory).start();
+            process = BuildEnvironment.current().processBuilder(command, directory).start();
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "go cannot be started; install Go, and put it on the PATH", e);

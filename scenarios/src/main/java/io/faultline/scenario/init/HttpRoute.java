@@ -37,7 +37,7 @@ record HttpRoute(
     }
 
     /// The same route below a base path. It keeps a final slash, which some frameworks require.
-    HttpRoute below(String base) {
+    HttpRoute withBasePath(String base) {
         var joined = join(base, path);
         return RecordCopier.in(
                 this, "path", path.endsWith("/") && !joined.endsWith("/") ? joined + "/" : joined);

@@ -19,7 +19,7 @@ import java.util.Set;
 /// fields, and from the annotations of Jackson, Bean Validation and JPA.
 record JavaTypes(ProjectClasses classes) {
 
-    private static final Set<String> COLLECTIONS =
+    private static final Set<String> COLLECTION_TYPES =
             Set.of(
                     "List",
                     "Set",
@@ -33,8 +33,8 @@ record JavaTypes(ProjectClasses classes) {
                     "Flow",
                     "Flowable",
                     "Publisher");
-    private static final Set<String> PAGES = Set.of("Page", "Slice", "PagedModel");
-    private static final Set<String> WRAPPERS =
+    private static final Set<String> PAGINATION_TYPES = Set.of("Page", "Slice", "PagedModel");
+    private static final Set<String> WRAPPER_TYPES =
             Set.of(
                     "ResponseEntity",
                     "HttpEntity",
@@ -49,7 +49,7 @@ record JavaTypes(ProjectClasses classes) {
                     "CompletableFuture",
                     "CompletionStage",
                     "Continuation");
-    private static final Set<String> NUMBERS =
+    private static final Set<String> NUMBER_TYPES =
             Set.of("Integer", "Long", "Short", "Double", "Float", "BigDecimal", "BigInteger");
 
     JsonType of(Signature type) {
@@ -62,7 +62,7 @@ record JavaTypes(ProjectClasses classes) {
                     switch (base.baseType()) {
                         case 'V' -> JsonType.UNKNOWN;
                         case 'Z' -> JsonType.of(Kind.BOOLEAN);
-                        default -> JsonType.of(Kind.NUMBER).with("use", Use.REQUIRED);
+                        default -> JsonType.of(Kind.NUMBER).withConstraint("use", Use.REQUIRED);
                     };
             case Signature.ArrayTypeSig array ->
                     JsonType.arrayOf(of(array.componentSignature(), depth + 1));
@@ -74,24 +74,27 @@ record JavaTypes(ProjectClasses classes) {
     private JsonType of(Signature.ClassTypeSig type, int depth) {
         var name = type.classDesc().displayName();
         var argument = ProjectClasses.typeArguments(type).stream().findFirst();
-        if (argument.isPresent() && WRAPPERS.contains(name)) {
+        if (argument.isPresent() && WRAPPER_TYPES.contains(name)) {
             return of(argument.get(), depth);
         }
-        if (COLLECTIONS.contains(name) || argument.isPresent() && PAGES.contains(name)) {
+        if (COLLECTION_TYPES.contains(name)
+                || argument.isPresent() && PAGINATION_TYPES.contains(name)) {
             var array =
                     JsonType.arrayOf(
                             argument.map(it -> of(it, depth + 1)).orElse(JsonType.UNKNOWN));
-            return PAGES.contains(name) ? JsonType.objectOf(Map.of("content", array)) : array;
+            return PAGINATION_TYPES.contains(name)
+                    ? JsonType.objectOf(Map.of("content", array))
+                    : array;
         }
         return switch (name) {
             case "String" -> JsonType.of(Kind.TEXT);
             case "Boolean" -> JsonType.of(Kind.BOOLEAN);
-            case "UUID" -> JsonType.formatted("uuid");
-            case "LocalDate" -> JsonType.formatted("date");
-            case "LocalDateTime" -> JsonType.formatted("date-time-local");
+            case "UUID" -> JsonType.ofFormat("uuid");
+            case "LocalDate" -> JsonType.ofFormat("date");
+            case "LocalDateTime" -> JsonType.ofFormat("date-time-local");
             case "Instant", "OffsetDateTime", "ZonedDateTime", "Date" ->
-                    JsonType.formatted("date-time");
-            default -> NUMBERS.contains(name) ? JsonType.of(Kind.NUMBER) : bean(type, depth);
+                    JsonType.ofFormat("date-time");
+            default -> NUMBER_TYPES.contains(name) ? JsonType.of(Kind.NUMBER) : bean(type, depth);
         };
     }
 
@@ -101,7 +104,7 @@ record JavaTypes(ProjectClasses classes) {
             return hierarchy.getFirst().type().fields().stream()
                     .filter(it -> it.flags().has(AccessFlag.ENUM))
                     .findFirst()
-                    .map(it -> JsonType.fixed(it.fieldName().stringValue()))
+                    .map(it -> JsonType.ofFixedValue(it.fieldName().stringValue()))
                     .orElse(JsonType.UNKNOWN);
         }
         var fields = new LinkedHashMap<String, JsonType>();
@@ -123,7 +126,8 @@ record JavaTypes(ProjectClasses classes) {
                                     .text("value")
                                     .filter(it -> !it.isEmpty())
                                     .orElse(name),
-                            constrained(name, of(owner.resolve(declared), depth + 1), annotations));
+                            applyConstraints(
+                                    name, of(owner.resolve(declared), depth + 1), annotations));
                 }
             }
         }
@@ -138,15 +142,15 @@ record JavaTypes(ProjectClasses classes) {
                         it.methodName().equalsString(name)
                                 || it.methodName().stringValue().equalsIgnoreCase("get" + name))
                 .map(Annotations::of)
-                .reduce(Annotations.of(field), Annotations::and);
+                .reduce(Annotations.of(field), Annotations::concat);
     }
 
-    private static JsonType constrained(String name, JsonType plain, Annotations annotations) {
+    private static JsonType applyConstraints(String name, JsonType plain, Annotations annotations) {
         boolean isEmail =
                 annotations.has("Email")
                         || plain.kind() == Kind.TEXT
                                 && name.toLowerCase(Locale.ROOT).endsWith("email");
-        var type = isEmail ? JsonType.formatted("email") : plain;
+        var type = isEmail ? JsonType.ofFormat("email") : plain;
         var min =
                 annotations
                         .named("Size", "Length")
@@ -158,16 +162,17 @@ record JavaTypes(ProjectClasses classes) {
                         .text("max")
                         .or(() -> annotations.named("Max").text("value"))
                         .or(() -> annotations.named("Column").text("length"));
-        return type.with("min", min.map(Long::valueOf).orElse(0L))
-                .with("max", max.map(Long::valueOf).orElse(Long.MAX_VALUE))
-                .with(
+        return type.withConstraint("min", min.map(Long::valueOf).orElse(0L))
+                .withConstraint("max", max.map(Long::valueOf).orElse(Long.MAX_VALUE))
+                .withConstraint(
                         "pattern",
                         annotations.named("Pattern").text("regexp").or(type.constraints()::pattern))
-                .with("use", use(name, annotations).orElse(type.constraints().use()));
+                .withConstraint(
+                        "use", fieldUse(name, annotations).orElse(type.constraints().use()));
     }
 
     /// A generated primary key that is sent anyway turns an insert into an update.
-    private static Optional<Use> use(String name, Annotations annotations) {
+    private static Optional<Use> fieldUse(String name, Annotations annotations) {
         if (annotations.has(
                 "GeneratedValue",
                 "AutoPopulated",

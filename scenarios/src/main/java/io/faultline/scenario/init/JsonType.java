@@ -60,7 +60,7 @@ record JsonType(
                 new Constraints(
                         Use.OPTIONAL, 0, Long.MAX_VALUE, Optional.empty(), Optional.empty(), false);
 
-        boolean allow(String text) {
+        boolean accepts(String text) {
             try {
                 return !isFixed
                         && text.length() >= min
@@ -86,29 +86,31 @@ record JsonType(
     }
 
     /// A text with a special syntax, or a constant of an enumeration.
-    static JsonType fixed(Object example) {
-        return of(Kind.TEXT).with("example", Optional.of(example)).with("isFixed", true);
+    static JsonType ofFixedValue(Object example) {
+        return of(Kind.TEXT)
+                .withConstraint("example", Optional.of(example))
+                .withConstraint("isFixed", true);
     }
 
     /// A text in one of OpenAPI's formats.
-    static JsonType formatted(String format) {
+    static JsonType ofFormat(String format) {
         return switch (format) {
-            case "date" -> fixed("2026-01-01");
-            case "date-time" -> fixed("2026-01-01T00:00:00Z");
-            case "date-time-local" -> fixed("2026-01-01T00:00:00");
-            case "uri", "url" -> fixed("http://example.com/");
+            case "date" -> ofFixedValue("2026-01-01");
+            case "date-time" -> ofFixedValue("2026-01-01T00:00:00Z");
+            case "date-time-local" -> ofFixedValue("2026-01-01T00:00:00");
+            case "uri", "url" -> ofFixedValue("http://example.com/");
             case "uuid" ->
                     of(Kind.TEXT)
-                            .with(
+                            .withConstraint(
                                     "pattern",
                                     Optional.of("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
-            case "email" -> fixed(SampleRequest.ID + "@example.com");
+            case "email" -> ofFixedValue(SampleRequest.ID + "@example.com");
             default -> of(Kind.TEXT);
         };
     }
 
     /// The same type with another value of one component of its constraints.
-    JsonType with(String constraint, Object value) {
+    JsonType withConstraint(String constraint, Object value) {
         return new JsonType(kind, fields, element, RecordCopier.in(constraints, constraint, value));
     }
 

@@ -22,7 +22,7 @@ record LoginDraft(
 
     static final LoginDraft ANONYMOUS = new LoginDraft(List.of(), List.of(), Map.of());
 
-    private static final List<String> LOGINS =
+    private static final List<String> LOGIN_ROUTE_NAMES =
             List.of(
                     "login",
                     "signin",
@@ -33,9 +33,9 @@ record LoginDraft(
                     "access-token",
                     "session",
                     "sessions");
-    private static final List<String> REGISTRATIONS =
+    private static final List<String> REGISTRATION_ROUTE_NAMES =
             List.of("register", "signup", "sign-up", "registration", "users", "user", "accounts");
-    private static final List<String> NAMES =
+    private static final List<String> USERNAME_FIELDS =
             List.of("username", "user", "login", "name", "usernameoremail");
     private static final String PASSWORD = "Test-password-1";
 
@@ -43,16 +43,17 @@ record LoginDraft(
     ///
     /// @param user the name of the account to register
     static List<LoginDraft> of(ServiceApi api, String user) {
-        var login = withPassword(api, LOGINS);
+        var login = findPasswordRoute(api, LOGIN_ROUTE_NAMES);
         if (login.isEmpty()) {
             return List.of(ANONYMOUS);
         }
         var token =
                 login.get().result().scalars().keySet().stream()
                         .filter(path ->
-                                Stream.of("token", "jwt").anyMatch(plain(path)::contains)
+                                Stream.of("token", "jwt")
+                                                .anyMatch(normalisedFieldName(path)::contains)
                                         && Stream.of("refresh", "type", "expir")
-                                                .noneMatch(plain(path)::contains))
+                                                .noneMatch(normalisedFieldName(path)::contains))
                         .findFirst()
                         .map(path -> "$." + String.join(".", path))
                         .or(() ->
@@ -61,12 +62,12 @@ record LoginDraft(
         // OAuth's form calls the account a username, even if the service knows only addresses.
         boolean isAddress =
                 login.get().isForm()
-                        && withPassword(api, REGISTRATIONS)
+                        && findPasswordRoute(api, REGISTRATION_ROUTE_NAMES)
                                 .filter(it ->
                                         !hasField(it, "username"::equals)
                                                 && hasField(it, name -> name.contains("email")))
                                 .isPresent();
-        var step = step(login.get(), user, isAddress ? address(user) : user);
+        var step = step(login.get(), user, isAddress ? emailAddress(user) : user);
         token.ifPresent(path -> step.put("save", Map.of("token", path)));
         var headers =
                 token.isEmpty()
@@ -78,7 +79,7 @@ record LoginDraft(
                                 .distinct()
                                 .toList();
         var drafts = new ArrayList<LoginDraft>();
-        withPassword(api, REGISTRATIONS)
+        findPasswordRoute(api, REGISTRATION_ROUTE_NAMES)
                 .ifPresent(registration ->
                         headers.forEach(it ->
                                 drafts.add(
@@ -95,7 +96,7 @@ record LoginDraft(
         return steps.size() == 1;
     }
 
-    private static Optional<HttpRoute> withPassword(ServiceApi api, List<String> nouns) {
+    private static Optional<HttpRoute> findPasswordRoute(ServiceApi api, List<String> nouns) {
         return nouns.stream()
                 .flatMap(noun ->
                         api.routes().stream().filter(it -> it.isPost() && it.noun().equals(noun)))
@@ -110,11 +111,11 @@ record LoginDraft(
     private static boolean hasField(HttpRoute route, Predicate<String> name) {
         return route.body().stream()
                 .flatMap(it -> it.scalars().keySet().stream())
-                .map(LoginDraft::plain)
+                .map(LoginDraft::normalisedFieldName)
                 .anyMatch(name);
     }
 
-    private static String address(String user) {
+    private static String emailAddress(String user) {
         return user + "@example.com";
     }
 
@@ -126,27 +127,27 @@ record LoginDraft(
         step.put(
                 request.bodyKey(),
                 request.json((path, type) -> {
-                    var name = plain(path);
+                    var name = normalisedFieldName(path);
                     if (name.contains("password")) {
                         return Optional.of(PASSWORD);
                     }
-                    if (NAMES.contains(name)) {
+                    if (USERNAME_FIELDS.contains(name)) {
                         return Optional.of(account);
                     }
-                    return Optional.<Object>of(address(user))
+                    return Optional.<Object>of(emailAddress(user))
                             .filter(_ ->
                                     name.contains("email")
                                             || type.constraints()
                                                     .example()
                                                     .equals(
-                                                            JsonType.formatted("email")
+                                                            JsonType.ofFormat("email")
                                                                     .constraints()
                                                                     .example()));
                 }));
         return step;
     }
 
-    private static String plain(List<String> path) {
+    private static String normalisedFieldName(List<String> path) {
         return path.getLast().toLowerCase(Locale.ROOT).replace("_", "");
     }
 }

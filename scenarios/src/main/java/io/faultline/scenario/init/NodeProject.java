@@ -41,7 +41,7 @@ final class NodeProject {
                 Stream.of("start:prod", "start")
                         .filter(scripts::has)
                         .findFirst()
-                        .map(it -> script(it, scripts))
+                        .map(it -> scriptCommand(it, scripts))
                         .or(() ->
                                 Stream.concat(
                                                 Stream.of(manifest.path("main").asText()),
@@ -60,14 +60,14 @@ final class NodeProject {
                 MIGRATIONS.stream()
                         .filter(scripts::has)
                         .limit(1)
-                        .map(it -> script(it, scripts))
+                        .map(it -> scriptCommand(it, scripts))
                         .toList();
         return command.map(it -> new CommandProject(file, it, before, packages, List.of()));
     }
 
     /// A script that only starts `node` needs no `npm`, which would cost time in every start and
     /// would not pass signals on.
-    private static List<String> script(String name, JsonNode scripts) {
+    private static List<String> scriptCommand(String name, JsonNode scripts) {
         var line = scripts.path(name).asText().strip();
         return line.matches("node( [\\w./:=-]+)+") && !scripts.has("pre" + name)
                 ? List.of(line.split(" "))
@@ -78,11 +78,11 @@ final class NodeProject {
         try {
             return new JsonMapper().readTree(CommandProject.text(file));
         } catch (JacksonException e) {
-            throw invalid(file, e);
+            throw invalidFileError(file, e);
         }
     }
 
-    static IllegalArgumentException invalid(Path file, JacksonException cause) {
+    static IllegalArgumentException invalidFileError(Path file, JacksonException cause) {
         var at =
                 Optional.ofNullable(cause.getLocation())
                         .map(it -> ":%s:%s".formatted(it.getLineNr(), it.getColumnNr()));

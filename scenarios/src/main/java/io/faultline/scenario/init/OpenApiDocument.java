@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// URLs are not followed.
 final class OpenApiDocument {
 
-    static final String FORM = "application/x-www-form-urlencoded";
+    static final String FORM_MEDIA_TYPE = "application/x-www-form-urlencoded";
 
     private final OpenAPI api;
     private final Components components;
@@ -54,7 +54,7 @@ final class OpenApiDocument {
     /// The path of its first server.
     String basePath() {
         try {
-            var url = list(api.getServers()).findFirst().map(it -> it.getUrl()).orElse("");
+            var url = streamOrEmpty(api.getServers()).findFirst().map(it -> it.getUrl()).orElse("");
             return Optional.ofNullable(new URI(url).getPath()).orElse("");
         } catch (URISyntaxException _) {
             return ""; // The URL has variables.
@@ -99,22 +99,24 @@ final class OpenApiDocument {
 
     private HttpRoute route(String method, String path, Operation operation) {
         var parameters =
-                list(operation.getParameters())
+                streamOrEmpty(operation.getParameters())
                         .flatMap(it ->
-                                resolved(it, it.get$ref(), components.getParameters()).stream())
+                                resolveReference(it, it.get$ref(), components.getParameters())
+                                        .stream())
                         .toList();
         var content =
                 Optional.ofNullable(operation.getRequestBody())
-                        .flatMap(it -> resolved(it, it.get$ref(), components.getRequestBodies()))
+                        .flatMap(it ->
+                                resolveReference(it, it.get$ref(), components.getRequestBodies()))
                         .map(RequestBody::getContent);
         var json = content.flatMap(this::json);
-        var form = content.map(it -> it.get(FORM)).map(it -> type(it.getSchema(), 0));
+        var form = content.map(it -> it.get(FORM_MEDIA_TYPE)).map(it -> type(it.getSchema(), 0));
         var result =
                 Stream.ofNullable(operation.getResponses())
                         .flatMap(it -> it.entrySet().stream())
                         .filter(it -> it.getKey().startsWith("2"))
                         .flatMap(it ->
-                                resolved(
+                                resolveReference(
                                         it.getValue(),
                                         it.getValue().get$ref(),
                                         components.getResponses())
@@ -125,15 +127,15 @@ final class OpenApiDocument {
         return new HttpRoute(
                 method,
                 path,
-                names(parameters, "header", true),
-                names(parameters, "query", true),
-                names(parameters, "query", false),
+                parameterNames(parameters, "header", true),
+                parameterNames(parameters, "query", true),
+                parameterNames(parameters, "query", false),
                 json.or(() -> form),
                 json.isEmpty() && form.isPresent(),
                 result);
     }
 
-    private static List<String> names(
+    private static List<String> parameterNames(
             List<Parameter> parameters, String place, boolean isRequired) {
         return parameters.stream()
                 .filter(it ->
@@ -157,7 +159,7 @@ final class OpenApiDocument {
         }
         if (schema.get$ref() != null) {
             return type(
-                    resolved(null, schema.get$ref(), components.getSchemas()).orElse(null),
+                    resolveReference(null, schema.get$ref(), components.getSchemas()).orElse(null),
                     depth + 1);
         }
         var kind =
@@ -169,58 +171,64 @@ final class OpenApiDocument {
                                         .findFirst());
         var type =
                 switch (kind.orElse("object")) {
-                    case "string" -> text(schema);
+                    case "string" -> stringType(schema);
                     case "integer", "number" ->
                             JsonType.of(Kind.NUMBER)
-                                    .with(
+                                    .withConstraint(
                                             "min",
                                             Optional.ofNullable(schema.getMinimum())
                                                     .map(Number::longValue)
                                                     .orElse(0L))
-                                    .with(
+                                    .withConstraint(
                                             "max",
                                             Optional.ofNullable(schema.getMaximum())
                                                     .map(Number::longValue)
                                                     .orElse(Long.MAX_VALUE));
                     case "boolean" -> JsonType.of(Kind.BOOLEAN);
                     case "array" -> JsonType.arrayOf(type(schema.getItems(), depth + 1));
-                    default -> object(schema, depth);
+                    default -> objectType(schema, depth);
                 };
-        return Boolean.TRUE.equals(schema.getReadOnly()) ? type.with("use", Use.GENERATED) : type;
+        return Boolean.TRUE.equals(schema.getReadOnly())
+                ? type.withConstraint("use", Use.GENERATED)
+                : type;
     }
 
-    private static JsonType text(Schema<?> schema) {
-        var constant = list(schema.getEnum()).filter(Objects::nonNull).findFirst();
+    private static JsonType stringType(Schema<?> schema) {
+        var constant = streamOrEmpty(schema.getEnum()).filter(Objects::nonNull).findFirst();
         if (constant.isPresent()) {
-            return JsonType.fixed(constant.get().toString());
+            return JsonType.ofFixedValue(constant.get().toString());
         }
-        var type = JsonType.formatted(Objects.toString(schema.getFormat(), ""));
+        var type = JsonType.ofFormat(Objects.toString(schema.getFormat(), ""));
         return type.constraints().isFixed()
                 ? type
-                : type.with("min", (long) Objects.requireNonNullElse(schema.getMinLength(), 0))
-                        .with(
+                : type.withConstraint(
+                                "min", (long) Objects.requireNonNullElse(schema.getMinLength(), 0))
+                        .withConstraint(
                                 "max",
                                 Optional.ofNullable(schema.getMaxLength())
                                         .map(Long::valueOf)
                                         .orElse(Long.MAX_VALUE))
                         // Unlike in Bean Validation, the pattern may match anywhere.
-                        .with(
+                        .withConstraint(
                                 "pattern",
                                 Optional.ofNullable(schema.getPattern())
                                         .map(".*(?:%s).*"::formatted)
                                         .or(type.constraints()::pattern))
-                        .with(
+                        .withConstraint(
                                 "example",
                                 Optional.ofNullable(schema.getExample())
                                         .map(Object::toString)
                                         .filter(it -> !it.contains("$")));
     }
 
-    private JsonType object(Schema<?> schema, int depth) {
+    private JsonType objectType(Schema<?> schema, int depth) {
         var fields = new LinkedHashMap<String, JsonType>();
         Stream.concat(
-                        list(schema.getAllOf()),
-                        Stream.concat(list(schema.getOneOf()), list(schema.getAnyOf())).limit(1))
+                        streamOrEmpty(schema.getAllOf()),
+                        Stream.concat(
+                                        streamOrEmpty(schema.getOneOf()),
+                                        streamOrEmpty(schema.getAnyOf()))
+                                .limit(1))
                 .forEach(part -> fields.putAll(type(part, depth + 1).fields()));
         Optional.ofNullable(schema.getProperties())
                 .orElse(Map.of())
@@ -229,15 +237,16 @@ final class OpenApiDocument {
             if (type.constraints().use() != Use.OPTIONAL) {
                 return type;
             }
-            return list(schema.getRequired()).anyMatch(name::equals)
-                    ? type.with("use", Use.REQUIRED)
-                    : type.with("use", name.equals("id") ? Use.GENERATED : Use.OPTIONAL);
+            return streamOrEmpty(schema.getRequired()).anyMatch(name::equals)
+                    ? type.withConstraint("use", Use.REQUIRED)
+                    : type.withConstraint("use", name.equals("id") ? Use.GENERATED : Use.OPTIONAL);
         });
         return fields.isEmpty() ? JsonType.UNKNOWN : JsonType.objectOf(fields);
     }
 
     /// The component that a reference names, or the value itself if it has no reference.
-    private static <T> Optional<T> resolved(T value, String reference, Map<String, T> named) {
+    private static <T> Optional<T> resolveReference(
+            T value, String reference, Map<String, T> named) {
         return reference == null
                 ? Optional.of(value)
                 : Optional.ofNullable(named)
@@ -245,7 +254,7 @@ final class OpenApiDocument {
                         .map(it -> it.get(reference.substring(reference.lastIndexOf('/') + 1)));
     }
 
-    private static <T> Stream<T> list(List<T> nullable) {
+    private static <T> Stream<T> streamOrEmpty(List<T> nullable) {
         return Stream.ofNullable(nullable).flatMap(List::stream);
     }
 }

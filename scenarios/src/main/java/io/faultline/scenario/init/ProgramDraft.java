@@ -25,14 +25,14 @@ final class ProgramDraft {
 
     static final int DEFAULT_PORT = 8080;
 
-    private static final List<String> PORTS =
+    private static final List<String> PORT_PROPERTIES =
             List.of(
                     "server.port",
                     "micronaut.server.port",
                     "quarkus.http.port",
                     "server.applicationConnectors[0].port",
                     "server.connector.port");
-    private static final List<String> PREFIXES =
+    private static final List<String> CONTEXT_PATH_PROPERTIES =
             List.of(
                     "server.servlet.context-path",
                     "spring.mvc.servlet.path",
@@ -102,7 +102,7 @@ final class ProgramDraft {
         this.services = new BackingServices(dependencies, config, hostnames);
         this.port = port();
         var prefix =
-                PREFIXES.stream()
+                CONTEXT_PATH_PROPERTIES.stream()
                         .flatMap(key -> config.get(key).stream())
                         .map(it -> it.replace("*", ""))
                         .toArray(String[]::new);
@@ -112,8 +112,8 @@ final class ProgramDraft {
     /// A random port, or one from the environment, is replaced by the default.
     private Optional<Integer> port() {
         var key =
-                PORTS.stream()
-                        .filter(it -> config.keys().contains(ApplicationConfig.key(it)))
+                PORT_PROPERTIES.stream()
+                        .filter(it -> config.keys().contains(ApplicationConfig.normaliseKey(it)))
                         .findFirst();
         var given =
                 key.flatMap(config::get)
@@ -135,7 +135,7 @@ final class ProgramDraft {
                     .ifPresent(url -> {
                         var targets =
                                 others.stream()
-                                        .filter(other -> other != this && other.isAt(url))
+                                        .filter(other -> other != this && other.isTargetOf(url))
                                         .toList();
                         if (targets.size() == 1 && !targets.getFirst().name.equals(url.getHost())) {
                             services.set(
@@ -150,7 +150,7 @@ final class ProgramDraft {
     }
 
     @SuppressWarnings("PMD.AvoidUsingHardCodedIP") // The loopback address.
-    private boolean isAt(URI url) {
+    private boolean isTargetOf(URI url) {
         return List.of("localhost", "127.0.0.1").contains(url.getHost())
                 ? port.equals(Optional.of(url.getPort()))
                 : container.filter(it -> it.name().equals(url.getHost())).isPresent();
@@ -171,7 +171,7 @@ final class ProgramDraft {
     Stream<WritingClient> clients() {
         return target().stream()
                 .flatMap(target ->
-                        WorkloadDraft.of(api, this::stores).stream()
+                        WorkloadDraft.of(api, this::storeWorkloads).stream()
                                 .map(it -> new WritingClient(target, it, 0)));
     }
 
@@ -180,7 +180,7 @@ final class ProgramDraft {
                 it -> new ClientTarget(name, it, usesTls(), Map.of(), basicAuthentication(), api));
     }
 
-    private List<WorkloadDraft> stores(SampleRequest request, String noun) {
+    private List<WorkloadDraft> storeWorkloads(SampleRequest request, String noun) {
         var drafts = new ArrayList<WorkloadDraft>();
         services.database()
                 .ifPresent(database ->
@@ -221,12 +221,12 @@ final class ProgramDraft {
         return config.get("spring.security.user.password")
                 .map(password ->
                         config.get("spring.security.user.name").orElse("user") + ":" + password)
-                .map(it -> Map.of("Authorization", basic(it)))
+                .map(it -> Map.of("Authorization", basicAuthorization(it)))
                 .orElse(Map.of());
     }
 
     /// The value of `Authorization` for `USER:PASSWORD`.
-    static String basic(String account) {
+    static String basicAuthorization(String account) {
         return "Basic "
                 + Base64.getEncoder().encodeToString(account.getBytes(StandardCharsets.UTF_8));
     }
@@ -264,17 +264,17 @@ final class ProgramDraft {
     List<String> warnings() {
         var warnings = new ArrayList<String>();
         for (var key : config.keys()) {
-            var value = config.partial(key);
+            var value = config.partiallyResolved(key);
             if (SCHEMA_RESETS.entrySet().stream()
                     .anyMatch(it -> key.endsWith(it.getKey()) && it.getValue().contains(value))) {
                 warnings.add(
                         "%s drops its tables at each start (%s is %s), so a restart loses all writes; override that setting to test anything else"
-                                .formatted(name, config.name(key), value));
+                                .formatted(name, config.originalName(key), value));
             }
         }
         boolean isInMemory =
                 config.keys().stream()
-                        .map(config::partial)
+                        .map(config::partiallyResolved)
                         .noneMatch(it -> it.startsWith("jdbc:") && !it.contains(":mem:"));
         if (services.database().isEmpty() && dependencies.has("h2", "hsqldb") && isInMemory) {
             warnings.add(
@@ -285,8 +285,8 @@ final class ProgramDraft {
     }
 
     /// What the user has to complete.
-    List<String> gaps() {
-        var gaps = new ArrayList<>(services.gaps());
+    List<String> todoItems() {
+        var gaps = new ArrayList<>(services.todoItems());
         if (module.mainClasses().size() > 1) {
             gaps.add("check main; the candidates are " + String.join(", ", module.mainClasses()));
         }
@@ -316,7 +316,9 @@ final class ProgramDraft {
                 properties.put("dw." + property, escaped(value));
             } else {
                 environment.put(
-                        environment.containsKey(property) ? property : config.variable(property),
+                        environment.containsKey(property)
+                                ? property
+                                : config.environmentVariable(property),
                         escaped(value));
             }
         });

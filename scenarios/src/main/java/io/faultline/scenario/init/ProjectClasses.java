@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 final class ProjectClasses implements Closeable {
 
     private final ProjectModule module;
-    private final URLClassLoader files;
-    private final Map<String, Optional<ClassModel>> parsed = new HashMap<>(); // never iterated
+    private final URLClassLoader classFileLoader;
+    private final Map<String, Optional<ClassModel>> parsedClasses =
+            new HashMap<>(); // never iterated
 
     /// A class with the values of its type parameters.
     record Bound(ClassModel type, Map<String, Signature> arguments) {
@@ -58,12 +59,12 @@ final class ProjectClasses implements Closeable {
                 Stream.concat(module.outputs().stream(), module.dependencies().stream()).toList()) {
             urls.add(place.toUri().toURL());
         }
-        this.files = new URLClassLoader(urls.toArray(URL[]::new), null);
+        this.classFileLoader = new URLClassLoader(urls.toArray(URL[]::new), null);
     }
 
     /// The classes of the module and of the sibling modules that it uses, in the order of their
     /// files.
-    List<ClassModel> own() throws IOException {
+    List<ClassModel> projectClasses() throws IOException {
         var classes = new ArrayList<ClassModel>();
         for (var directory :
                 Stream.concat(module.outputs().stream(), module.dependencies().stream())
@@ -83,7 +84,7 @@ final class ProjectClasses implements Closeable {
     List<Bound> hierarchy(Signature.ClassTypeSig named) {
         var descriptor = named.classDesc().descriptorString();
         var found =
-                parsed.computeIfAbsent(
+                parsedClasses.computeIfAbsent(
                         descriptor.substring(1, descriptor.length() - 1), this::parse);
         if (found.isEmpty()) {
             return List.of();
@@ -126,10 +127,10 @@ final class ProjectClasses implements Closeable {
 
     private Optional<ClassModel> parse(String internalName) {
         var file = internalName + ".class";
-        if (files.findResource(file) == null) {
+        if (classFileLoader.findResource(file) == null) {
             return Optional.empty();
         }
-        try (var in = files.getResourceAsStream(file)) {
+        try (var in = classFileLoader.getResourceAsStream(file)) {
             return Optional.of(ClassFile.of().parse(in.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -138,6 +139,6 @@ final class ProjectClasses implements Closeable {
 
     @Override
     public void close() throws IOException {
-        files.close();
+        classFileLoader.close();
     }
 }

@@ -26,35 +26,36 @@ import java.util.stream.Stream;
 public final class ProjectScenario extends ScenarioDraft {
 
     private final Project project;
-    private final Path folder;
+    private final Path scenarioDirectory;
     private final ComposeFile compose;
     private final List<ProgramDraft> programs = new ArrayList<>();
 
     /// @param modules the modules of the build; at least one has a main class
-    /// @param folder the real path of the directory of the scenario file
+    /// @param scenarioDirectory the real path of the directory of the scenario file
     /// @throws IllegalArgumentException if the project's configuration is invalid
-    public ProjectScenario(Project project, List<ProjectModule> modules, Path folder)
+    public ProjectScenario(Project project, List<ProjectModule> modules, Path scenarioDirectory)
             throws IOException {
         this.project = project;
-        this.folder = folder;
+        this.scenarioDirectory = scenarioDirectory;
         var directory = Path.of(project.directory());
         var services = services(directory, modules);
         var parent = directory.getParent();
         var above =
                 Stream.ofNullable(parent)
-                        .filter(Project::isIn)
+                        .filter(Project::hasBuildFile)
                         .flatMap(it ->
-                                DescriptorFiles.compose(it).stream()
+                                DescriptorFiles.findComposeFiles(it).stream()
                                         .filter(file -> file.getParent().equals(it)));
         this.compose =
                 ComposeFile.read(
-                        Stream.concat(DescriptorFiles.compose(directory).stream(), above).toList());
+                        Stream.concat(DescriptorFiles.findComposeFiles(directory).stream(), above)
+                                .toList());
         var containers = new ArrayList<Optional<ComposeFile.Service>>();
         for (var module : services) {
             var application =
                     ApplicationConfig.in(module.outputs(), Map.of()).get("spring.application.name");
             containers.add(
-                    compose.running(
+                    compose.serviceForModule(
                             module.directory(),
                             Stream.concat(
                                             Stream.of("" + module.directory().getFileName()),
@@ -65,7 +66,7 @@ public final class ProjectScenario extends ScenarioDraft {
         boolean keepsNames = containers.stream().anyMatch(Optional::isPresent);
         Function<ServiceKind, String> hostnames =
                 kind ->
-                        compose.providing(kind)
+                        compose.serviceOfKind(kind)
                                 .filter(_ -> keepsNames)
                                 .map(it -> hostname(it.name()))
                                 .filter(it -> !it.isEmpty())
@@ -81,13 +82,14 @@ public final class ProjectScenario extends ScenarioDraft {
                                     .orElse("" + module.directory().getFileName()));
             var taken =
                     Stream.of(
-                                    RESERVED.stream(),
+                                    RESERVED_NAMES.stream(),
                                     HOSTS.keySet().stream().map(hostnames),
                                     programs.stream().map(it -> it.name))
                             .flatMap(it -> it)
                             .toList();
             var documents =
-                    DescriptorFiles.openApi(services.size() == 1 ? directory : module.directory());
+                    DescriptorFiles.findOpenApiFiles(
+                            services.size() == 1 ? directory : module.directory());
             programs.add(
                     new ProgramDraft(
                             name.isEmpty() || taken.contains(name)
@@ -125,8 +127,8 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     @Override
-    Path folder() {
-        return folder;
+    Path scenarioDirectory() {
+        return scenarioDirectory;
     }
 
     @Override
@@ -159,7 +161,11 @@ public final class ProjectScenario extends ScenarioDraft {
     public Optional<Path> linkFiles() throws IOException {
         for (var program : programs) {
             for (var file : program.files().entrySet()) {
-                var link = folder.resolve(FILES).resolve(program.name).resolve(file.getKey());
+                var link =
+                        scenarioDirectory
+                                .resolve(FILES_DIRECTORY)
+                                .resolve(program.name)
+                                .resolve(file.getKey());
                 if (Files.notExists(link, LinkOption.NOFOLLOW_LINKS)) {
                     Files.createSymbolicLink(
                             link,
@@ -167,14 +173,14 @@ public final class ProjectScenario extends ScenarioDraft {
                 }
             }
         }
-        return Optional.of(folder.resolve(FILES))
+        return Optional.of(scenarioDirectory.resolve(FILES_DIRECTORY))
                 .filter(_ -> programs.stream().anyMatch(it -> !it.files().isEmpty()));
     }
 
     @Override
     List<String> findings(Choice choice) {
         var lines = new ArrayList<String>();
-        programs.forEach(it -> lines.addAll(it.findings(folder)));
+        programs.forEach(it -> lines.addAll(it.findings(scenarioDirectory)));
         hosts().forEach((service, host) ->
                 lines.add(host + ": " + io.faultline.model.Kind.name(service)));
         choice.client().ifPresent(it -> lines.addAll(it.findings()));
@@ -194,10 +200,10 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     @Override
-    List<String> gaps(Choice choice) {
+    List<String> todoItems(Choice choice) {
         var gaps =
                 programs.stream()
-                        .flatMap(it -> it.gaps().stream())
+                        .flatMap(it -> it.todoItems().stream())
                         .distinct()
                         .collect(Collectors.toCollection(ArrayList::new));
         if (choice.client().isEmpty()) {
@@ -240,7 +246,7 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     @Override
-    String system(boolean isReplicated) {
+    String systemYaml(boolean isReplicated) {
         var all = new LinkedHashMap<String, Object>();
         for (var program : programs) {
             var settings = map("project", project(program.module));
@@ -249,13 +255,13 @@ public final class ProjectScenario extends ScenarioDraft {
             }
             settings.putAll(program.settings());
             if (!program.files().isEmpty()) {
-                settings.put("files", FILES + "/" + program.name);
+                settings.put("files", FILES_DIRECTORY + "/" + program.name);
             }
             all.put(program.name, settings);
         }
         hosts().forEach((service, host) -> {
             var settings = map("service", service);
-            compose.providing(service)
+            compose.serviceOfKind(service)
                     .map(ComposeFile.Service::initScripts)
                     .filter(it -> it.size() == 1 && service != ServiceKind.MONGODB)
                     .ifPresent(scripts ->
@@ -273,7 +279,9 @@ public final class ProjectScenario extends ScenarioDraft {
     }
 
     private String relative(Path path) {
-        return path.equals(folder) ? "." : ProgramDraft.escaped(folder.relativize(path).toString());
+        return path.equals(scenarioDirectory)
+                ? "."
+                : ProgramDraft.escaped(scenarioDirectory.relativize(path).toString());
     }
 
     private Map<ServiceKind, String> hosts() {

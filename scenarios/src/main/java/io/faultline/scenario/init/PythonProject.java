@@ -25,13 +25,13 @@ final class PythonProject {
     private static final List<String> MAIN_FILES = List.of("server.py", "app.py", "main.py");
 
     /// An assignment at the top level of a module, such as `app = FastAPI(`, or Flask's factory.
-    private static final Pattern APPLICATION =
+    private static final Pattern APPLICATION_PATTERN =
             Pattern.compile(
                     "(?m)^(?:(\\w+)(?: *:[^=\\n]+)? *="
                         + " *(?:\\w+\\.)?(FastAPI|Starlette|Litestar|Flask)\\(|def create_app\\()");
 
     /// A requirement begins with the name of its package (PEP 508).
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*");
+    private static final Pattern PACKAGE_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*");
 
     private final Path directory;
     private final Set<String> packages = new TreeSet<>();
@@ -66,9 +66,12 @@ final class PythonProject {
 
     private void readDependencies() throws IOException {
         var pyproject = toml("pyproject.toml");
-        pyproject.at("/project/dependencies").forEach(it -> add(it.asText()));
-        pyproject.at("/tool/poetry/dependencies").fieldNames().forEachRemaining(this::add);
-        toml("Pipfile").path("packages").fieldNames().forEachRemaining(this::add);
+        pyproject.at("/project/dependencies").forEach(it -> addRequirement(it.asText()));
+        pyproject
+                .at("/tool/poetry/dependencies")
+                .fieldNames()
+                .forEachRemaining(this::addRequirement);
+        toml("Pipfile").path("packages").fieldNames().forEachRemaining(this::addRequirement);
         readRequirements(directory.resolve("requirements.txt"), new HashSet<>());
     }
 
@@ -78,14 +81,14 @@ final class PythonProject {
                 if (line.startsWith("-r ")) {
                     readRequirements(file.resolveSibling(line.substring(2).strip()), seen);
                 } else {
-                    add(line);
+                    addRequirement(line);
                 }
             }
         }
     }
 
-    private void add(String requirement) {
-        var name = NAME.matcher(requirement);
+    private void addRequirement(String requirement) {
+        var name = PACKAGE_NAME.matcher(requirement);
         if (name.lookingAt()) {
             packages.add(name.group().toLowerCase(Locale.ROOT).replace('_', '-'));
         }
@@ -96,13 +99,13 @@ final class PythonProject {
         try {
             return new TomlMapper().readTree(CommandProject.text(file));
         } catch (JacksonException e) {
-            throw NodeProject.invalid(file, e);
+            throw NodeProject.invalidFileError(file, e);
         }
     }
 
     private Optional<List<String>> command() throws IOException {
         var port = Integer.toString(CommandProject.PORT);
-        if (has("manage.py") && packages.contains("django")) {
+        if (hasFile("manage.py") && packages.contains("django")) {
             return Optional.of(
                     List.of(
                             python,
@@ -112,7 +115,7 @@ final class PythonProject {
                             CommandProject.ALL_INTERFACES + ":" + port));
         }
         for (var file : CommandProject.sources(directory, ".py")) {
-            var found = APPLICATION.matcher(CommandProject.text(file));
+            var found = APPLICATION_PATTERN.matcher(CommandProject.text(file));
             if (!directory.relativize(file).toString().startsWith("test")
                     && found.find()
                     && (found.group(1) != null || packages.contains("flask"))) {
@@ -142,7 +145,7 @@ final class PythonProject {
                                         port));
             }
         }
-        return MAIN_FILES.stream().filter(this::has).findFirst().map(it -> List.of(python, it));
+        return MAIN_FILES.stream().filter(this::hasFile).findFirst().map(it -> List.of(python, it));
     }
 
     private String module(Path file) {
@@ -153,15 +156,15 @@ final class PythonProject {
     }
 
     private List<List<String>> migrations() {
-        if (has("manage.py") && packages.contains("django")) {
+        if (hasFile("manage.py") && packages.contains("django")) {
             return List.of(List.of(python, "manage.py", "migrate", "--noinput"));
         }
-        return has("alembic.ini")
+        return hasFile("alembic.ini")
                 ? List.of(List.of(python, "-m", "alembic", "upgrade", "head"))
                 : List.of();
     }
 
-    private boolean has(String file) {
+    private boolean hasFile(String file) {
         return Files.isRegularFile(directory.resolve(file));
     }
 }

@@ -31,7 +31,7 @@ record ReadingClient(ClientTarget target, String path) implements ClientDraft {
     }
 
     @Override
-    public String suspect(boolean hasWritten) {
+    public String suspectRequest(boolean hasWritten) {
         return "read";
     }
 }

@@ -25,10 +25,10 @@ record SampleRequest(HttpRoute route) {
     static final String ID = "$id";
 
     /// Parts of the names of fields and headers that identify a request.
-    private static final List<String> KEYS =
+    private static final List<String> KEY_NAME_FRAGMENTS =
             List.of("idempotency", "requestid", "requestkey", "dedup");
 
-    private static final List<String> TEXTS =
+    private static final List<String> SAMPLE_TEXTS =
             List.of(
                     "test",
                     "Test",
@@ -41,7 +41,7 @@ record SampleRequest(HttpRoute route) {
                     "00000000-0000-4000-8000-000000000001");
 
     /// An id of each format, for testing constraints.
-    private static final List<Map.Entry<IdFormat, String>> IDS =
+    private static final List<Map.Entry<IdFormat, String>> SAMPLE_IDS =
             List.of(
                     Map.entry(IdFormat.TEXT, "client-k10-1000"),
                     Map.entry(IdFormat.LETTERS, "zqaaaaaar"),
@@ -64,12 +64,16 @@ record SampleRequest(HttpRoute route) {
 
     static boolean isKey(String name) {
         var plain = name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
-        return plain.equals("key") || KEYS.stream().anyMatch(plain::contains);
+        return plain.equals("key") || KEY_NAME_FRAGMENTS.stream().anyMatch(plain::contains);
     }
 
     /// The best first: an idempotency key, a unique field, and a field that takes any text.
-    List<Carrier> carriers() {
-        var fields = route.body().map(SampleRequest::sent).orElse(JsonType.UNKNOWN).scalars();
+    List<Carrier> idCarriers() {
+        var fields =
+                route.body()
+                        .map(SampleRequest::withoutOmittedFields)
+                        .orElse(JsonType.UNKNOWN)
+                        .scalars();
         var carriers = new ArrayList<Carrier>();
         route.headers().stream()
                 .filter(SampleRequest::isKey)
@@ -94,15 +98,15 @@ record SampleRequest(HttpRoute route) {
         if (type.kind() == Kind.NUMBER) {
             return Optional.of(IdFormat.DIGITS).filter(_ -> type.constraints().use() == Use.UNIQUE);
         }
-        return IDS.stream()
-                .filter(it -> type.kind() == Kind.TEXT && type.constraints().allow(it.getValue()))
+        return SAMPLE_IDS.stream()
+                .filter(it -> type.kind() == Kind.TEXT && type.constraints().accepts(it.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
     /// Whether a retry can be recognised. Otherwise, it is a second write.
     boolean isIdempotent() {
-        return carriers().stream().anyMatch(Carrier::isIdempotencyKey);
+        return idCarriers().stream().anyMatch(Carrier::isIdempotencyKey);
     }
 
     /// The request's settings, with the id in a carrier, in any idempotency key and in any unique
@@ -145,12 +149,16 @@ record SampleRequest(HttpRoute route) {
     Object json(BiFunction<List<String>, JsonType, Optional<Object>> chosen) {
         return route.body()
                 .filter(it -> it.kind() != Kind.UNKNOWN)
-                .map(it -> value(sent(route.isForm() ? flat(it) : it), List.of(), chosen))
+                .map(it ->
+                        value(
+                                withoutOmittedFields(route.isForm() ? scalarFieldsOnly(it) : it),
+                                List.of(),
+                                chosen))
                 .orElse(Map.of());
     }
 
     /// A form has only scalar fields.
-    private static JsonType flat(JsonType type) {
+    private static JsonType scalarFieldsOnly(JsonType type) {
         var fields = new LinkedHashMap<>(type.fields());
         fields.values().removeIf(it -> !it.isScalar());
         return JsonType.objectOf(fields);
@@ -159,9 +167,10 @@ record SampleRequest(HttpRoute route) {
     /// The type without the fields that a request omits: generated values, and optional references
     /// to other entities, which may not exist. An object without scalars is a wrapper, and keeps
     /// its objects.
-    private static JsonType sent(JsonType type) {
+    private static JsonType withoutOmittedFields(JsonType type) {
         if (type.kind() == Kind.ARRAY) {
-            return RecordCopier.in(type, "element", type.element().map(SampleRequest::sent));
+            return RecordCopier.in(
+                    type, "element", type.element().map(SampleRequest::withoutOmittedFields));
         }
         boolean isWrapper = type.fields().values().stream().noneMatch(JsonType::isScalar);
         var fields = new LinkedHashMap<String, JsonType>();
@@ -185,8 +194,9 @@ record SampleRequest(HttpRoute route) {
                         fields.put(
                                 name,
                                 isWrapper && use == Use.OPTIONAL
-                                        ? sent(field).with("use", Use.REQUIRED)
-                                        : sent(field));
+                                        ? withoutOmittedFields(field)
+                                                .withConstraint("use", Use.REQUIRED)
+                                        : withoutOmittedFields(field));
                     }
                 });
         return RecordCopier.in(type, "fields", fields);
@@ -228,7 +238,7 @@ record SampleRequest(HttpRoute route) {
                     limits.example()
                             .orElseGet(() ->
                                     Stream.concat(
-                                                    TEXTS.stream(),
+                                                    SAMPLE_TEXTS.stream(),
                                                     Stream.of("a", "1")
                                                             .map(it ->
                                                                     it.repeat(
@@ -236,7 +246,7 @@ record SampleRequest(HttpRoute route) {
                                                                                     limits.min(),
                                                                                     1,
                                                                                     1000))))
-                                            .filter(limits::allow)
+                                            .filter(limits::accepts)
                                             .findFirst()
                                             .orElse("test"));
         };

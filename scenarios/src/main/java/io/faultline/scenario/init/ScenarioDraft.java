@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScenario {
 
     /// The directory beside the scenario that has the files which `init` makes for programs.
-    static final String FILES = "faultline-files";
+    static final String FILES_DIRECTORY = "faultline-files";
 
     static final String NEEDS_ACCOUNT =
             "put the name and password of an existing account into the client's setup";
@@ -41,9 +41,10 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
                     "zk");
 
     /// Names that a program cannot have, besides those of the backing services.
-    static final List<String> RESERVED = List.of(ClientDraft.NAME, "coordinator", "libraries");
+    static final List<String> RESERVED_NAMES =
+            List.of(ClientDraft.NAME, "coordinator", "libraries");
 
-    private static final int MAX_NAME = 40;
+    private static final int MAX_NAME_LENGTH = 40;
 
     /// The choices that the project does not determine.
     ///
@@ -53,16 +54,16 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract String name();
 
     /// The real path of the directory of the scenario file.
-    abstract Path folder();
+    abstract Path scenarioDirectory();
 
     /// The part of the scenario that does not depend on the client.
-    abstract String system(boolean isReplicated);
+    abstract String systemYaml(boolean isReplicated);
 
     /// The clients that may check data, the most promising first.
     abstract List<ClientDraft> clients();
 
     /// The client to use if none of those works.
-    Optional<ClientDraft> fallback() {
+    Optional<ClientDraft> fallbackClient() {
         return Optional.empty();
     }
 
@@ -86,7 +87,7 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     abstract List<String> warnings(Choice choice);
 
     /// What the user has to complete, one line each.
-    abstract List<String> gaps(Choice choice);
+    abstract List<String> todoItems(Choice choice);
 
     /// The scenario file. Without a client, it has an example of one as a comment.
     final String text(Choice choice) {
@@ -106,11 +107,11 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
                                 .map(ClientDraft::expectations)
                                 .orElse(Map.of("always", List.of("exactly-once"))));
         return Stream.concat(
-                                gaps(choice).stream().map("To do: "::concat),
+                                todoItems(choice).stream().map("To do: "::concat),
                                 warnings(choice).stream().map("Note: "::concat))
                         .map(YamlWriter::comment)
                         .collect(Collectors.joining())
-                + system(choice.isReplicated)
+                + systemYaml(choice.isReplicated)
                 + (choice.client.isPresent()
                         ? checks
                         : checks.lines().map(YamlWriter::comment).collect(Collectors.joining())
@@ -136,7 +137,7 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
                 text.toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^[^a-z]+|-$", "");
-        return name.length() > MAX_NAME ? "" : name;
+        return name.length() > MAX_NAME_LENGTH ? "" : name;
     }
 
     static String yaml(Object... entries) {

@@ -27,22 +27,24 @@ record ServiceApi(
     static ServiceApi of(ProjectModule module, String contextPath, List<Path> documents)
             throws IOException {
         var annotated =
-                Controllers.routes(module).stream().map(it -> below(contextPath, it)).toList();
+                Controllers.routes(module).stream()
+                        .map(it -> withBasePath(contextPath, it))
+                        .toList();
         for (var file : documents) {
             var document =
                     OpenApiDocument.parse(
                             new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
             if (document.isPresent()) {
                 var described =
-                        document.get().routes().stream().map(ServiceApi::likeAnnotated).toList();
+                        document.get().routes().stream().map(ServiceApi::inAnnotatedForm).toList();
                 var base =
                         document.get().basePath().length() > 1
                                 ? document.get().basePath()
                                 : contextPath;
                 var routes =
                         annotated.isEmpty()
-                                ? described.stream().map(it -> below(base, it))
-                                : annotated.stream().map(it -> completed(it, described));
+                                ? described.stream().map(it -> withBasePath(base, it))
+                                : annotated.stream().map(it -> mergeWithDocumented(it, described));
                 return new ServiceApi(
                         routes.toList(), document.get().tokenHeaders(), Optional.of(file));
             }
@@ -51,20 +53,20 @@ record ServiceApi(
     }
 
     /// Annotations show neither forms nor final slashes.
-    private static HttpRoute likeAnnotated(HttpRoute route) {
+    private static HttpRoute inAnnotatedForm(HttpRoute route) {
         return RecordCopier.in(
-                below("", route),
+                withBasePath("", route),
                 "body",
                 route.body().filter(_ -> !route.isForm()),
                 "isForm",
                 false);
     }
 
-    private static HttpRoute below(String base, HttpRoute route) {
+    private static HttpRoute withBasePath(String base, HttpRoute route) {
         return RecordCopier.in(route, "path", HttpRoute.join(base, route.path()));
     }
 
-    private static HttpRoute completed(HttpRoute route, List<HttpRoute> described) {
+    private static HttpRoute mergeWithDocumented(HttpRoute route, List<HttpRoute> described) {
         return described.stream()
                 .filter(it ->
                         it.method().equals(route.method()) && route.path().endsWith(it.path()))

@@ -10,13 +10,13 @@ import java.util.Set;
 ///
 /// @param packages its client libraries; one of Go also stands for the packages below it
 /// @param schemes those of its URLs
-/// @param words parts of the usual names of its hosts
+/// @param hostNameFragments parts of the usual names of its hosts
 /// @param variables the usual variables for its address, each with its value; `%s` is the host
 record ServiceClients(
         ServiceKind kind,
         List<String> packages,
         List<String> schemes,
-        List<String> words,
+        List<String> hostNameFragments,
         Map<String, String> variables) {
 
     static final List<ServiceClients> ALL =
@@ -120,7 +120,7 @@ record ServiceClients(
                                     "KAFKA_BOOTSTRAP_SERVERS",
                                     "%s:9092")));
 
-    boolean isIn(Set<String> dependencies) {
+    boolean isUsedBy(Set<String> dependencies) {
         return dependencies.stream()
                 .anyMatch(it ->
                         packages.stream()
@@ -128,7 +128,7 @@ record ServiceClients(
     }
 
     /// Whether a value is a URL of this service. SQLAlchemy adds a driver to the scheme, after `+`.
-    boolean isAt(String value) {
+    boolean matchesUrl(String value) {
         return value.contains("://") && schemes.contains(value.split("[+:]", 2)[0]);
     }
 

@@ -56,7 +56,7 @@ enum SqlDialect {
     }
 
     /// Replaces the host of a URL. Keeps the database and all parameters except the TLS ones.
-    String onHost(String url, String host) {
+    String withHost(String url, String host) {
         int slashes = url.indexOf("//");
         var base =
                 url.substring(0, slashes < 0 ? url.lastIndexOf(':') + 1 : slashes)

@@ -25,14 +25,14 @@ public sealed interface Stack permits CommandStack, ComposeStack {
 
         /// Whether a declared client can list what a server of this kind stores.
         static boolean canBeRead(ServiceKind kind) {
-            return kind.jdbcDriver().isPresent() || kind == ServiceKind.MONGODB;
+            return kind.jdbcDriverCoordinates().isPresent() || kind == ServiceKind.MONGODB;
         }
     }
 
     String name();
 
     /// The real path of the directory of the scenario file.
-    Path folder();
+    Path scenarioDirectory();
 
     /// The entries of the scenario that describe the system, which the caller may change.
     Map<String, Object> settings(boolean isReplicated);
@@ -51,14 +51,14 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     }
 
     /// The value of `Authorization` for an administrator that its settings create.
-    default Optional<String> account() {
+    default Optional<String> adminAuthorization() {
         return Optional.empty();
     }
 
     List<Database> databases();
 
     /// How long it may take to start.
-    Duration longestStart();
+    Duration maxStartupTime();
 
     default boolean canBeReplicated() {
         return false;
@@ -80,7 +80,7 @@ public sealed interface Stack permits CommandStack, ComposeStack {
     }
 
     /// What the user has to complete, one line each.
-    default List<String> gaps() {
+    default List<String> todoItems() {
         return List.of();
     }
 }

@@ -48,17 +48,18 @@ public final class Survey {
                 "clients",
                 ScenarioDraft.map(
                         "readyWithin",
-                        seconds(stack.longestStart().plus(PROBE_TIME)),
+                        seconds(stack.maxStartupTime().plus(PROBE_TIME)),
                         PROBE + "-client",
                         ScenarioDraft.map(
                                 "http",
-                                Map.of("hosts", PROBE, "port", ServiceProbe.PORT),
+                                Map.of("hosts", PROBE, "port", ServiceProbe.COMPLETION_PORT),
                                 "read",
                                 Map.of("get", "/"))));
         settings.put("phases", ScenarioDraft.map("chaos", "1ms", "quiet", "1ms", "verify", "1s"));
         run =
                 Run.of(
-                        DraftRun.build(ScenarioDraft.yaml(settings), stack.folder(), progress),
+                        DraftRun.build(
+                                ScenarioDraft.yaml(settings), stack.scenarioDirectory(), progress),
                         "",
                         "");
         for (var entry : run.result().trace().only(Printed.class)) {
@@ -94,12 +95,12 @@ public final class Survey {
                                                                 + it.port())
                                                 .collect(Collectors.joining(" ")),
                                 "health=" + String.join(" ", stack.healthPaths()),
-                                "wait=" + stack.longestStart(),
+                                "wait=" + stack.maxStartupTime(),
                                 "databases="
                                         + stack.databases().stream()
                                                 .map(Stack.Database::host)
                                                 .collect(Collectors.joining(" "))));
-        stack.account().ifPresent(it -> arguments.add("account=" + it));
+        stack.adminAuthorization().ifPresent(it -> arguments.add("account=" + it));
         for (var database : stack.databases()) {
             var settings =
                     ScenarioDraft.map(
@@ -114,7 +115,7 @@ public final class Survey {
                             "authSource",
                             "admin");
             database.user()
-                    .or(() -> database.kind().jdbcDriver().map(_ -> "faultline"))
+                    .or(() -> database.kind().jdbcDriverCoordinates().map(_ -> "faultline"))
                     .ifPresent(it -> settings.put("user", it));
             database.password().ifPresent(it -> settings.put("password", it));
             settings.forEach((key, value) ->
@@ -122,10 +123,13 @@ public final class Survey {
         }
         var drivers =
                 stack.databases().stream()
-                        .map(it -> it.kind().jdbcDriver().orElseGet(ServiceKind::mongoDbDriver))
+                        .map(it ->
+                                it.kind()
+                                        .jdbcDriverCoordinates()
+                                        .orElseGet(ServiceKind::mongoDbDriverCoordinates))
                         .map(it -> new Libraries(List.of(it)));
         var classPath =
-                DriverClassPath.with(drivers).stream()
+                DriverClassPath.withLibraries(drivers).stream()
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator));
         return ScenarioDraft.map(
@@ -143,7 +147,7 @@ public final class Survey {
         return time.toSeconds() + "s";
     }
 
-    <T extends ProbeFinding> List<T> all(Class<T> kind) {
+    <T extends ProbeFinding> List<T> findingsOfType(Class<T> kind) {
         return findings.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
@@ -169,7 +173,7 @@ public final class Survey {
     }
 
     /// Whether a host has listened only on an interface that the probe cannot reach.
-    boolean isHidden(String host) {
+    boolean listensOnUnreachableInterface(String host) {
         return run.remains().unreached().stream()
                 .anyMatch(it ->
                         it.reason() == UnreachedAddress.Reason.OTHER_INTERFACE

@@ -29,10 +29,10 @@ public final class SurveyedScenario extends ScenarioDraft {
     private static final Duration SLOW_START = Duration.ofSeconds(30);
 
     private static final Duration MARGIN = Duration.ofSeconds(10);
-    private static final int LISTED = 10;
+    private static final int MAX_LISTED = 10;
 
     /// The query parameters that limit the length of a list.
-    private static final List<String> LIMITS =
+    private static final List<String> LIMIT_PARAMETERS =
             List.of("limit", "size", "per_page", "page_size", "take");
 
     private final Stack stack;
@@ -48,8 +48,8 @@ public final class SurveyedScenario extends ScenarioDraft {
     public SurveyedScenario(Stack stack, Consumer<String> progress) {
         this.stack = stack;
         survey = Survey.of(stack, progress);
-        catalog = new TableCatalog(survey.all(Column.class), stack.databases());
-        survey.all(Page.class)
+        catalog = new TableCatalog(survey.findingsOfType(Column.class), stack.databases());
+        survey.findingsOfType(Page.class)
                 .forEach(page ->
                         targets.computeIfAbsent(
                                 page.server(),
@@ -66,9 +66,9 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     private Map<String, String> account(Server server) {
-        return survey.all(Page.class).stream()
+        return survey.findingsOfType(Page.class).stream()
                         .anyMatch(it -> it.server().equals(server) && it.isProtected())
-                ? Map.of("Authorization", stack.account().orElseThrow())
+                ? Map.of("Authorization", stack.adminAuthorization().orElseThrow())
                 : Map.of();
     }
 
@@ -81,7 +81,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     private Stream<Page> pages(Purpose purpose) {
-        return survey.all(Page.class).stream().filter(it -> it.purpose() == purpose);
+        return survey.findingsOfType(Page.class).stream().filter(it -> it.purpose() == purpose);
     }
 
     private ServiceApi api(Server server) {
@@ -91,7 +91,7 @@ public final class SurveyedScenario extends ScenarioDraft {
                 documents.add("%s: OpenAPI document at %s".formatted(program(server), page.path()));
                 return new ServiceApi(
                         document.get().routes().stream()
-                                .map(it -> it.below(document.get().basePath()))
+                                .map(it -> it.withBasePath(document.get().basePath()))
                                 .toList(),
                         document.get().tokenHeaders(),
                         Optional.empty());
@@ -114,12 +114,12 @@ public final class SurveyedScenario extends ScenarioDraft {
     }
 
     @Override
-    Path folder() {
-        return stack.folder();
+    Path scenarioDirectory() {
+        return stack.scenarioDirectory();
     }
 
     @Override
-    String system(boolean isReplicated) {
+    String systemYaml(boolean isReplicated) {
         return yaml("apiVersion", Scenario.API_VERSION, "name", name())
                 + yaml(stack.settings(isReplicated));
     }
@@ -136,18 +136,20 @@ public final class SurveyedScenario extends ScenarioDraft {
                                                         it.source() != WorkloadDraft.Source.TABLE))
                                         .flatMap(it ->
                                                 Stream.concat(
-                                                        unlimited(it, target.api()).stream(),
+                                                        withoutListLimit(it, target.api()).stream(),
                                                         Stream.of(it)))
                                         .map(it -> new WritingClient(target, it, 0))));
     }
 
     /// The same workload with a request for all items, if its list has a parameter for that.
-    private static Optional<WorkloadDraft> unlimited(WorkloadDraft workload, ServiceApi api) {
+    private static Optional<WorkloadDraft> withoutListLimit(
+            WorkloadDraft workload, ServiceApi api) {
         return api.routes().stream()
                 .filter(it -> !it.isPost() && it.path().equals(workload.list().get("get")))
                 .flatMap(route ->
                         route.options().stream()
-                                .filter(it -> LIMITS.contains(WorkloadDraft.snakeCase(it)))
+                                .filter(it ->
+                                        LIMIT_PARAMETERS.contains(WorkloadDraft.snakeCase(it)))
                                 .map(it -> route.path() + "?" + it + "=100000"))
                 .findFirst()
                 .map(path -> {
@@ -160,7 +162,7 @@ public final class SurveyedScenario extends ScenarioDraft {
 
     /// Prefers a list, which needs the database. If no path has answered, the trial shows why.
     @Override
-    Optional<ClientDraft> fallback() {
+    Optional<ClientDraft> fallbackClient() {
         var answered =
                 targets.keySet().stream()
                         .flatMap(server ->
@@ -221,20 +223,26 @@ public final class SurveyedScenario extends ScenarioDraft {
                                 it -> "%s: database %s".formatted(it.host(), it.database()),
                                 LinkedHashMap::new,
                                 Collectors.mapping(Table::name, Collectors.toList())))
-                .forEach((database, tables) -> lines.add(database + " with " + listed(tables)));
+                .forEach((database, tables) ->
+                        lines.add(database + " with " + abbreviateList(tables)));
         choice.client().ifPresent(it -> lines.addAll(it.findings()));
         return lines;
     }
 
-    private static String listed(List<?> items) {
-        return items.stream().limit(LISTED).map(Object::toString).collect(Collectors.joining(", "))
-                + (items.size() > LISTED ? " and %s more".formatted(items.size() - LISTED) : "");
+    private static String abbreviateList(List<?> items) {
+        return items.stream()
+                        .limit(MAX_LISTED)
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", "))
+                + (items.size() > MAX_LISTED
+                        ? " and %s more".formatted(items.size() - MAX_LISTED)
+                        : "");
     }
 
     @Override
     List<String> warnings(Choice choice) {
         var lines = new ArrayList<>(stack.warnings());
-        for (var failure : survey.all(ProbeFinding.Failure.class)) {
+        for (var failure : survey.findingsOfType(ProbeFinding.Failure.class)) {
             if (stack.databases().stream().anyMatch(it -> it.host().equals(failure.host()))) {
                 lines.add(
                         "the tables of %s could not be read: %s"
@@ -242,7 +250,7 @@ public final class SurveyedScenario extends ScenarioDraft {
             }
         }
         if (choice.client()
-                .filter(it -> it instanceof WritingClient && !it.target().account().isEmpty())
+                .filter(it -> it instanceof WritingClient && !it.target().accountHeader().isEmpty())
                 .isPresent()) {
             lines.add(
                     "the client's Authorization header has the administrator's password from the"
@@ -268,18 +276,18 @@ public final class SurveyedScenario extends ScenarioDraft {
                             + (routes.isEmpty()
                                     ? "the service showed no route for writes in an OpenAPI"
                                             + " document"
-                                    : "the routes include " + listed(routes)));
+                                    : "the routes include " + abbreviateList(routes)));
         }
         return lines;
     }
 
     @Override
-    List<String> gaps(Choice choice) {
-        var gaps = new ArrayList<>(stack.gaps());
+    List<String> todoItems(Choice choice) {
+        var gaps = new ArrayList<>(stack.todoItems());
         stack.addresses().stream()
                 .map(Stack.Address::host)
                 .distinct()
-                .filter(it -> targets.isEmpty() && survey.isHidden(it))
+                .filter(it -> targets.isEmpty() && survey.listensOnUnreachableInterface(it))
                 .forEach(it ->
                         gaps.add(
                                 "make %s listen on 0.0.0.0; other hosts cannot reach its loopback interface"

@@ -12,25 +12,27 @@ import java.util.List;
 /// document.
 final class SwaggerDocument {
 
-    private static final String EMBEDDED = "\"swaggerDoc\":";
+    private static final String EMBEDDED_DOCUMENT_MARKER = "\"swaggerDoc\":";
 
     private SwaggerDocument() {}
 
     /// Any other text is returned as it is.
     static String asOpenApi(String text) {
-        int embedded = text.indexOf(EMBEDDED);
-        var document = (embedded < 0 ? text : text.substring(embedded + EMBEDDED.length())).strip();
+        int embedded = text.indexOf(EMBEDDED_DOCUMENT_MARKER);
+        var document =
+                (embedded < 0 ? text : text.substring(embedded + EMBEDDED_DOCUMENT_MARKER.length()))
+                        .strip();
         try {
             var mapper = document.startsWith("{") ? new JsonMapper() : new YAMLMapper();
             return mapper.readTree(document) instanceof ObjectNode tree
-                    ? (tree.has("swagger") ? converted(tree) : tree).toString()
+                    ? (tree.has("swagger") ? convertDocument(tree) : tree).toString()
                     : text;
         } catch (JacksonException _) {
             return text;
         }
     }
 
-    private static ObjectNode converted(ObjectNode swagger) {
+    private static ObjectNode convertDocument(ObjectNode swagger) {
         var api = swagger.objectNode().put("openapi", "3.0.3");
         api.putObject("info").put("title", "").put("version", "");
         api.putArray("servers").addObject().put("url", swagger.path("basePath").asText("/"));
@@ -41,7 +43,7 @@ final class SwaggerDocument {
         for (var path : swagger.path("paths")) {
             for (var method : List.of("get", "post")) {
                 if (path.get(method) instanceof ObjectNode operation) {
-                    convert(operation);
+                    convertOperation(operation);
                 }
             }
         }
@@ -49,7 +51,7 @@ final class SwaggerDocument {
     }
 
     /// A body and the fields of a form are parameters in Swagger, and a response has no media type.
-    private static void convert(ObjectNode operation) {
+    private static void convertOperation(ObjectNode operation) {
         var kept = operation.arrayNode();
         for (var parameter : operation.path("parameters")) {
             var name = parameter.path("name").asText();
@@ -61,7 +63,7 @@ final class SwaggerDocument {
                     var form =
                             content(
                                             operation.withObjectProperty("requestBody"),
-                                            OpenApiDocument.FORM)
+                                            OpenApiDocument.FORM_MEDIA_TYPE)
                                     .withObjectProperty("schema");
                     form.withObjectProperty("properties")
                             .putObject(name)

@@ -25,7 +25,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
     private static final int MAX_CARRIERS = 2;
 
     /// A collection has no schema, so a request to it guesses its fields.
-    private static final List<String> USUAL_FIELDS = List.of("name", "title", "text");
+    private static final List<String> COMMON_FIELDS = List.of("name", "title", "text");
 
     private final Map<Table, List<Column>> tables;
     private final List<Stack.Database> databases;
@@ -45,16 +45,17 @@ final class TableCatalog implements WorkloadDraft.Stores {
 
     /// Reads the tables that are named like the path, or else any that has a column for the id.
     @Override
-    public List<WorkloadDraft> reading(SampleRequest request, String noun) {
-        var named = named(noun);
+    public List<WorkloadDraft> workloadsFor(SampleRequest request, String noun) {
+        var named = tablesNamed(noun);
         var drafts = new ArrayList<WorkloadDraft>();
         for (var table : named.isEmpty() ? tables.keySet() : named) {
-            request.carriers().stream()
+            request.idCarriers().stream()
                     .filter(it -> !request.route().headers().contains(it.name()))
                     .flatMap(carrier ->
                             (isCollection(table)
-                                            ? Optional.of(find(request, carrier, table))
-                                            : select(request, carrier, table))
+                                            ? Optional.of(
+                                                    mongoFindWorkload(request, carrier, table))
+                                            : sqlSelectWorkload(request, carrier, table))
                                     .stream())
                     .limit(MAX_CARRIERS)
                     .forEach(drafts::add);
@@ -70,7 +71,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
         return drafts;
     }
 
-    private List<Table> named(String noun) {
+    private List<Table> tablesNamed(String noun) {
         var wanted = WorkloadDraft.singular(WorkloadDraft.snakeCase(noun));
         return tables.keySet().stream()
                 .filter(it ->
@@ -80,14 +81,15 @@ final class TableCatalog implements WorkloadDraft.Stores {
                 .toList();
     }
 
-    private Optional<WorkloadDraft> select(SampleRequest request, Carrier carrier, Table table) {
+    private Optional<WorkloadDraft> sqlSelectWorkload(
+            SampleRequest request, Carrier carrier, Table table) {
         return tables.get(table).stream()
                 .filter(it ->
                         WorkloadDraft.snakeCase(it.name())
                                 .equals(WorkloadDraft.snakeCase(carrier.name())))
                 .findFirst()
                 .map(column ->
-                        WorkloadDraft.query(
+                        WorkloadDraft.sqlQueryWorkload(
                                 request,
                                 carrier.format(),
                                 request.settings(Optional.of(carrier)),
@@ -96,7 +98,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
                                 connection(table)));
     }
 
-    private WorkloadDraft find(SampleRequest request, Carrier carrier, Table table) {
+    private WorkloadDraft mongoFindWorkload(SampleRequest request, Carrier carrier, Table table) {
         return new WorkloadDraft(
                 request,
                 carrier.format(),
@@ -142,7 +144,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
                         Optional.empty(),
                         false,
                         JsonType.UNKNOWN);
-        return named(list.noun()).stream()
+        return tablesNamed(list.noun()).stream()
                 .limit(1)
                 .flatMap(table ->
                         Stream.of(
@@ -156,7 +158,7 @@ final class TableCatalog implements WorkloadDraft.Stores {
     private JsonType body(Table table) {
         var fields = new LinkedHashMap<String, JsonType>();
         if (isCollection(table)) {
-            USUAL_FIELDS.forEach(it -> fields.put(it, JsonType.of(Kind.TEXT)));
+            COMMON_FIELDS.forEach(it -> fields.put(it, JsonType.of(Kind.TEXT)));
         }
         for (var column : tables.get(table)) {
             var type = type(column);
@@ -165,7 +167,8 @@ final class TableCatalog implements WorkloadDraft.Stores {
                     && type.isScalar()
                     && (isRequired || type.kind() == Kind.TEXT)) {
                 fields.put(
-                        column.name(), type.with("use", isRequired ? Use.REQUIRED : Use.OPTIONAL));
+                        column.name(),
+                        type.withConstraint("use", isRequired ? Use.REQUIRED : Use.OPTIONAL));
             }
         }
         return JsonType.objectOf(fields);
@@ -175,9 +178,9 @@ final class TableCatalog implements WorkloadDraft.Stores {
         return switch (column.type()) {
             case "text", "character varying", "varchar", "tinytext", "mediumtext", "longtext" ->
                     column.name().contains("email")
-                            ? JsonType.formatted("email")
+                            ? JsonType.ofFormat("email")
                             : JsonType.of(Kind.TEXT)
-                                    .with(
+                                    .withConstraint(
                                             "max",
                                             column.length() > 0 ? column.length() : Long.MAX_VALUE);
             case "integer",

@@ -47,7 +47,7 @@ record WorkloadDraft(
     interface Stores {
 
         /// @param noun the name of the collection in the request's path
-        List<WorkloadDraft> reading(SampleRequest request, String noun);
+        List<WorkloadDraft> workloadsFor(SampleRequest request, String noun);
     }
 
     /// All drafts, the most promising first.
@@ -80,7 +80,7 @@ record WorkloadDraft(
                                 .toList();
                 drafts.addAll(listed);
                 drafts.addAll(
-                        stores.reading(
+                        stores.workloadsFor(
                                 request, collection.substring(collection.lastIndexOf('/') + 1)));
             }
         }
@@ -112,9 +112,9 @@ record WorkloadDraft(
 
     private static Optional<WorkloadDraft> byRoute(SampleRequest request, HttpRoute route) {
         var page = PAGE_PARAMETERS.stream().filter(route.options()::contains).findFirst();
-        return request.carriers().stream()
+        return request.idCarriers().stream()
                 .flatMap(carrier ->
-                        ids(route.result(), carrier).stream()
+                        idJsonPath(route.result(), carrier).stream()
                                 .map(ids -> {
                                     var list = new LinkedHashMap<String, Object>();
                                     list.put("get", route.path());
@@ -136,7 +136,7 @@ record WorkloadDraft(
 
     /// The JSONPath of a carrier's values in a response; the empty text if the response is a list
     /// of them.
-    private static Optional<String> ids(JsonType response, SampleRequest.Carrier carrier) {
+    private static Optional<String> idJsonPath(JsonType response, SampleRequest.Carrier carrier) {
         if (response.kind() == Kind.OBJECT) {
             // An object that has the field itself is one entity, and no list.
             return response.fields().entrySet().stream()
@@ -145,7 +145,7 @@ record WorkloadDraft(
                             it.getValue().kind() == Kind.ARRAY
                                     || it.getValue().kind() == Kind.OBJECT)
                     .flatMap(it ->
-                            ids(it.getValue(), carrier).stream()
+                            idJsonPath(it.getValue(), carrier).stream()
                                     .map(below ->
                                             "$."
                                                     + it.getKey()
@@ -179,12 +179,12 @@ record WorkloadDraft(
         var singular = singular(plural);
         var drafts = new ArrayList<WorkloadDraft>();
         for (var table : new LinkedHashSet<>(List.of(plural, singular))) {
-            request.carriers().stream()
+            request.idCarriers().stream()
                     .filter(it -> !request.route().headers().contains(it.name()))
                     .findFirst()
                     .ifPresent(carrier ->
                             drafts.add(
-                                    query(
+                                    sqlQueryWorkload(
                                             request,
                                             carrier.format(),
                                             request.settings(Optional.of(carrier)),
@@ -211,11 +211,11 @@ record WorkloadDraft(
         return assigned.map(path -> {
             var write = request.settings(Optional.empty());
             write.put("save", Map.of("id", path));
-            return query(request, IdFormat.TEXT, write, "id", table, connection);
+            return sqlQueryWorkload(request, IdFormat.TEXT, write, "id", table, connection);
         });
     }
 
-    static WorkloadDraft query(
+    static WorkloadDraft sqlQueryWorkload(
             SampleRequest request,
             IdFormat id,
             Map<String, Object> write,
@@ -234,7 +234,7 @@ record WorkloadDraft(
 
     static List<WorkloadDraft> byTopic(
             SampleRequest request, String topic, Map<String, Object> connection) {
-        return request.carriers().stream()
+        return request.idCarriers().stream()
                 .filter(it -> !request.route().headers().contains(it.name()))
                 .limit(1)
                 .map(carrier -> {
@@ -265,7 +265,7 @@ record WorkloadDraft(
 
     /// The invariant that a correct service satisfies. Delivery to a topic is usually at least
     /// once.
-    String check() {
+    String invariantName() {
         return source == Source.TOPIC ? "at-least-once" : "exactly-once";
     }
 }

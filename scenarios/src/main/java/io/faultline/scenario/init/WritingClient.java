@@ -37,7 +37,9 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
                         "http",
                         target.settings(
                                 workload.request().isIdempotent() ? 2 : 0,
-                                login.steps().isEmpty() ? target.account() : login.headers()));
+                                login.steps().isEmpty()
+                                        ? target.accountHeader()
+                                        : login.headers()));
         settings.putAll(workload.connection());
         if (workload.id() != IdFormat.TEXT) {
             settings.put("id", workload.id());
@@ -67,7 +69,7 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
 
     @Override
     public Map<String, Object> expectations() {
-        return Map.of("always", List.of(workload.check()));
+        return Map.of("always", List.of(workload.invariantName()));
     }
 
     @Override
@@ -93,7 +95,7 @@ record WritingClient(ClientTarget target, WorkloadDraft workload, int loginIndex
     }
 
     @Override
-    public String suspect(boolean hasWritten) {
+    public String suspectRequest(boolean hasWritten) {
         return hasWritten ? "list" : login(NAME).steps().isEmpty() ? "write" : "setup";
     }
 

@@ -30,19 +30,20 @@ import java.util.regex.Pattern;
 ///
 /// @param noun the name of a call in messages, such as `write`
 /// @param attempts the calls, in order of their start
-/// @param held the periods in which some client held the lock; empty for other calls
-/// @param orphaned the periods from a holder's exit without a release until the next grant
+/// @param lockHeldPeriods the periods in which some client held the lock; empty for other calls
+/// @param lockOrphanedPeriods the periods from a holder's exit without a release until the next
+///   grant
 record CallSeries(
         String client,
         String noun,
         List<Attempt> attempts,
-        List<Interval> held,
-        List<Interval> orphaned) {
+        List<Interval> lockHeldPeriods,
+        List<Interval> lockOrphanedPeriods) {
 
     static final String READ = "read";
 
     /// Reasons for a refusal that mean that the service is unavailable.
-    private static final Pattern UNAVAILABLE =
+    private static final Pattern UNAVAILABLE_REASONS =
             Pattern.compile(
                     "could not connect|ConnectException|Connection refused|connect timed out"
                             + "|NoRouteToHost|UnknownHost|status 5\\d\\d",
@@ -64,7 +65,7 @@ record CallSeries(
 
     /// A call, and the time for which its client waited.
     record Attempt(ClientCall call, long from, long to, Ending ending) {
-        long length() {
+        long durationNanos() {
             return to - from;
         }
     }
@@ -77,7 +78,7 @@ record CallSeries(
         var reader = new AttemptReader(trace, calls, declared, end);
         var series = new LinkedHashMap<List<String>, CallSeries>();
         for (var call : calls) {
-            var lock = isOfLock(call) ? reader.lock(call.object()) : LockUse.NONE;
+            var lock = isLockCall(call) ? reader.lockUse(call.object()) : LockUse.NONE;
             series.computeIfAbsent(
                             key(call),
                             _ ->
@@ -85,8 +86,8 @@ record CallSeries(
                                             call.client(),
                                             noun(call),
                                             new ArrayList<>(),
-                                            lock.held(),
-                                            lock.orphaned()))
+                                            lock.heldPeriods(),
+                                            lock.orphanedPeriods()))
                     .attempts
                     .add(reader.attempt(call));
         }
@@ -102,7 +103,7 @@ record CallSeries(
         var groups = new LinkedHashMap<List<String>, CallSeries>();
         for (var calls : series) {
             for (var attempt : calls.attempts) {
-                var kind = isOfLock(attempt.call) ? "call on a lock" : calls.noun;
+                var kind = isLockCall(attempt.call) ? "call on a lock" : calls.noun;
                 var noun = isFinalRead.test(attempt) ? READ : kind;
                 groups.computeIfAbsent(
                                 List.of(calls.client, noun),
@@ -125,7 +126,7 @@ record CallSeries(
         return List.of(call.client(), noun(call));
     }
 
-    private static boolean isOfLock(ClientCall call) {
+    private static boolean isLockCall(ClientCall call) {
         return call.kind().isOfLocks();
     }
 
@@ -154,7 +155,7 @@ record CallSeries(
     }
 
     /// The same series without the time spent in calls that did not fail.
-    CallSeries failures() {
+    CallSeries failedCallsOnly() {
         var kept =
                 attempts.stream()
                         .filter(it -> it.ending != Ending.UNKNOWN)
@@ -164,18 +165,18 @@ record CallSeries(
                                         : new Attempt(it.call, it.to, it.to, it.ending))
                         .sorted(Comparator.comparingLong(Attempt::from))
                         .toList();
-        return new CallSeries(client, noun, kept, held, orphaned);
+        return new CallSeries(client, noun, kept, lockHeldPeriods, lockOrphanedPeriods);
     }
 
-    private record LockUse(List<Interval> held, List<Interval> orphaned) {
+    private record LockUse(List<Interval> heldPeriods, List<Interval> orphanedPeriods) {
         static final LockUse NONE = new LockUse(List.of(), List.of());
     }
 
     private static final class AttemptReader {
 
         private final Trace trace;
-        private final Set<String> declared;
-        private final long end;
+        private final Set<String> declaredClients;
+        private final long endNanos;
 
         // Trace indices by client; looked up, never iterated.
         private final Map<String, NavigableSet<Integer>> invocations = new HashMap<>();
@@ -187,12 +188,13 @@ record CallSeries(
                 new HashMap<>();
         private final Map<String, List<ClientCall>> callsByLock = new HashMap<>();
         private final Map<String, LockUse> locks = new HashMap<>();
-        private final Set<String> concurrent = new HashSet<>();
+        private final Set<String> concurrentClients = new HashSet<>();
 
-        AttemptReader(Trace trace, List<ClientCall> calls, Set<String> declared, long end) {
+        AttemptReader(
+                Trace trace, List<ClientCall> calls, Set<String> declaredClients, long endNanos) {
             this.trace = trace;
-            this.declared = declared;
-            this.end = end;
+            this.declaredClients = declaredClients;
+            this.endNanos = endNanos;
             for (var entry :
                     trace.only(
                             NodeCrashed.class,
@@ -201,45 +203,47 @@ record CallSeries(
                             ConnectionFailed.class)) {
                 var indices =
                         switch (entry.what()) {
-                            case ConnectionFailed it -> of(failedConnections, it.node().name());
-                            case NodeCrashed(var node) -> of(exits, node.name());
-                            case NodeStopped(var node) -> of(exits, node.name());
-                            default -> of(exits, entry.actor());
+                            case ConnectionFailed it ->
+                                    indicesFor(failedConnections, it.node().name());
+                            case NodeCrashed(var node) -> indicesFor(exits, node.name());
+                            case NodeStopped(var node) -> indicesFor(exits, node.name());
+                            default -> indicesFor(exits, entry.actor());
                         };
                 indices.add(entry.index());
             }
             var lastEnds = new HashMap<String, Integer>();
             for (var call : calls) {
-                of(invocations, call.client()).add(call.begin());
-                of(invocationsBySeries, key(call)).add(call.begin());
-                if (isOfLock(call)) {
+                indicesFor(invocations, call.client()).add(call.begin());
+                indicesFor(invocationsBySeries, key(call)).add(call.begin());
+                if (isLockCall(call)) {
                     callsByLock.computeIfAbsent(call.object(), _ -> new ArrayList<>()).add(call);
                 }
                 if (ending(call) != Ending.UNKNOWN) {
                     if (call.begin() < lastEnds.getOrDefault(call.client(), 0)) {
-                        concurrent.add(call.client());
+                        concurrentClients.add(call.client());
                     }
                     lastEnds.put(call.client(), call.end().orElseThrow());
                 }
             }
         }
 
-        private static <K> NavigableSet<Integer> of(Map<K, NavigableSet<Integer>> indices, K key) {
+        private static <K> NavigableSet<Integer> indicesFor(
+                Map<K, NavigableSet<Integer>> indices, K key) {
             return indices.computeIfAbsent(key, _ -> new TreeSet<>());
         }
 
         Attempt attempt(ClientCall call) {
             var ending = ending(call);
             long from = time(call.begin());
-            long to = call.end().map(this::time).orElse(end);
-            if (ending == Ending.UNKNOWN && !declared.contains(call.client())) {
+            long to = call.end().map(this::time).orElse(endNanos);
+            if (ending == Ending.UNKNOWN && !declaredClients.contains(call.client())) {
                 // A client need not report that it has stopped waiting, but the calls of its
                 // other threads do not show that it has.
                 var later =
-                        concurrent.contains(call.client())
-                                ? of(invocationsBySeries, key(call))
-                                : of(invocations, call.client());
-                to = Math.min(to, next(later, call.begin()));
+                        concurrentClients.contains(call.client())
+                                ? indicesFor(invocationsBySeries, key(call))
+                                : indicesFor(invocations, call.client());
+                to = Math.min(to, nextEntryTime(later, call.begin()));
             }
             if (call.kind() == Operation.TAKE && ending != Ending.FAILED) {
                 // A take may block for as long as its queue is empty.
@@ -250,11 +254,11 @@ record CallSeries(
 
         private Ending ending(ClientCall call) {
             if (call.status() == Status.OK) {
-                return isOfLock(call) && call.result().equals("false")
+                return isLockCall(call) && call.result().equals("false")
                         ? Ending.DECLINED
                         : Ending.SUCCEEDED;
             }
-            if (call.end().filter(it -> !of(exits, call.client()).contains(it)).isEmpty()) {
+            if (call.end().filter(it -> !indicesFor(exits, call.client()).contains(it)).isEmpty()) {
                 return Ending.UNKNOWN;
             }
             return call.status() == Status.REFUSED && !isUnavailable(call)
@@ -264,25 +268,27 @@ record CallSeries(
 
         private boolean isUnavailable(ClientCall refused) {
             int last = refused.end().orElseThrow();
-            return !of(failedConnections, refused.client()).subSet(refused.begin(), last).isEmpty()
+            return !indicesFor(failedConnections, refused.client())
+                            .subSet(refused.begin(), last)
+                            .isEmpty()
                     || trace.get(last).what() instanceof Printed(var line, _)
-                            && UNAVAILABLE.matcher(line).find();
+                            && UNAVAILABLE_REASONS.matcher(line).find();
         }
 
-        LockUse lock(String name) {
-            return locks.computeIfAbsent(name, _ -> use(callsByLock.get(name)));
+        LockUse lockUse(String name) {
+            return locks.computeIfAbsent(name, _ -> computeLockUse(callsByLock.get(name)));
         }
 
         /// A lock is held from each acquisition until its holder releases it or ends.
-        private LockUse use(List<ClientCall> calls) {
+        private LockUse computeLockUse(List<ClientCall> calls) {
             var releases = new HashMap<String, NavigableSet<Integer>>();
             var released = new HashMap<String, NavigableSet<Integer>>();
             var grants = new TreeSet<Integer>();
             var acquisitions = new ArrayList<ClientCall>();
             for (var call : calls) {
                 if (call.kind() == Operation.RELEASE) {
-                    of(releases, call.client()).add(call.begin());
-                    call.end().ifPresent(of(released, call.client())::add);
+                    indicesFor(releases, call.client()).add(call.begin());
+                    call.end().ifPresent(indicesFor(released, call.client())::add);
                 } else if (ending(call) == Ending.SUCCEEDED) {
                     grants.add(call.end().orElseThrow());
                     acquisitions.add(call);
@@ -292,20 +298,23 @@ record CallSeries(
             var orphaned = new ArrayList<Interval>();
             for (var call : acquisitions) {
                 int granted = call.end().orElseThrow();
-                var ends = of(exits, call.client());
+                var ends = indicesFor(exits, call.client());
                 long until =
-                        Math.min(next(of(releases, call.client()), granted), next(ends, granted));
+                        Math.min(
+                                nextEntryTime(indicesFor(releases, call.client()), granted),
+                                nextEntryTime(ends, granted));
                 held.add(new Interval(time(granted), until));
                 var exit = ends.higher(granted);
-                if (exit != null && of(released, call.client()).subSet(granted, exit).isEmpty()) {
-                    orphaned.add(new Interval(time(exit), next(grants, exit)));
+                if (exit != null
+                        && indicesFor(released, call.client()).subSet(granted, exit).isEmpty()) {
+                    orphaned.add(new Interval(time(exit), nextEntryTime(grants, exit)));
                 }
             }
             return new LockUse(Interval.union(held), orphaned);
         }
 
-        private long next(NavigableSet<Integer> indices, int after) {
-            return Optional.ofNullable(indices.higher(after)).map(this::time).orElse(end);
+        private long nextEntryTime(NavigableSet<Integer> indices, int after) {
+            return Optional.ofNullable(indices.higher(after)).map(this::time).orElse(endNanos);
         }
 
         private long time(int entry) {

@@ -42,59 +42,67 @@ public final class ClientProgressCheck {
 
     /// A pause between failed calls counts for at most this part of the bound, and a wait that long
     /// which never ends is reported.
-    private static final int FRACTION = 3;
+    private static final int BOUND_DIVISOR = 3;
 
-    private static final int QUOTED = 160;
-    private static final int LISTED = 3;
+    private static final int MAX_QUOTE_LENGTH = 160;
+    private static final int MAX_LISTED = 3;
 
     private final Scenario scenario;
     private final Trace trace;
-    private final long end;
-    private final Optional<Long> configured;
-    private final long base;
-    private final Set<String> declared;
+    private final long endNanos;
+    private final Optional<Long> configuredBound;
+    private final long baseBound;
+    private final Set<String> declaredClients;
     private final Disruptions disruptions;
-    private final List<Interval> periods;
-    private final List<CallSeries> kinds;
-    private final DefaultProgressBound byDefault;
+    private final List<Interval> faultFreePeriods;
+    private final List<CallSeries> seriesByKind;
+    private final DefaultProgressBound defaultBound;
     private final Optional<Judgement> failedWrites;
     private final List<ClientStall> stalls = new ArrayList<>();
 
-    private ClientProgressCheck(Scenario scenario, Trace trace, ClientHistory history, long end) {
+    private ClientProgressCheck(
+            Scenario scenario, Trace trace, ClientHistory history, long endNanos) {
         this.scenario = scenario;
         this.trace = trace;
-        this.end = end;
-        configured =
+        this.endNanos = endNanos;
+        configuredBound =
                 scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
-        base = configured.orElse(DefaultProgressBound.BASE);
-        declared = scenario.clients().map(Clients::names).orElse(Set.of());
+        baseBound = configuredBound.orElse(DefaultProgressBound.MIN_BOUND_NANOS);
+        declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
         var all = history.calls();
         var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
-        disruptions = new Disruptions(scenario.system(), clients, trace, end);
-        periods = disruptions.faultFree();
+        disruptions = new Disruptions(scenario.system(), clients, trace, endNanos);
+        faultFreePeriods = disruptions.faultFreePeriods();
         var series =
-                periods.isEmpty()
+                faultFreePeriods.isEmpty()
                         ? List.<CallSeries>of()
-                        : CallSeries.in(trace, all, declared, end);
+                        : CallSeries.in(trace, all, declaredClients, endNanos);
         var phases = scenario.phases();
         long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
-        kinds =
+        seriesByKind =
                 CallSeries.byKind(
                         series,
                         it ->
-                                declared.contains(it.call().client())
+                                declaredClients.contains(it.call().client())
                                         && it.from() >= verify
                                         && !it.call().writes());
-        byDefault = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
+        defaultBound = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
         failedWrites = failedWrites(all);
         for (var calls : series) {
-            if (configured.isPresent()
-                    || byDefault.hasWorked() && !calls.neverWorked(disruptions.firstFault())) {
-                var due = periods.stream().flatMap(it -> it.without(calls.held()).stream());
-                stalls.addAll(ClientStall.in(calls, due.toList(), base / FRACTION));
-                if (!calls.held().isEmpty()) {
+            if (configuredBound.isPresent()
+                    || defaultBound.hasWorked()
+                            && !calls.neverWorked(disruptions.firstFaultTime())) {
+                var due =
+                        faultFreePeriods.stream()
+                                .flatMap(it -> it.without(calls.lockHeldPeriods()).stream());
+                stalls.addAll(ClientStall.in(calls, due.toList(), baseBound / BOUND_DIVISOR));
+                if (!calls.lockHeldPeriods().isEmpty()) {
                     // Failures add up, however often others take the lock in between.
-                    stalls.addAll(ClientStall.in(calls.failures(), periods, base / FRACTION));
+                    stalls.addAll(
+                            ClientStall.in(
+                                    calls.failedCallsOnly(),
+                                    faultFreePeriods,
+                                    baseBound / BOUND_DIVISOR));
                 }
             }
         }
@@ -102,16 +110,16 @@ public final class ClientProgressCheck {
 
     /// The worst result of a declared client whose writes failed until the run ended.
     private Optional<Judgement> failedWrites(List<ClientCall> calls) {
-        if (configured.isEmpty() && byDefault.isDamaged(end)) {
+        if (configuredBound.isEmpty() && defaultBound.isDamaged(endNanos)) {
             return Optional.empty();
         }
-        long bound = configured.orElse(byDefault.ofWrites());
-        return new Interval(0, end)
+        long bound = configuredBound.orElse(defaultBound.writeBound());
+        return new Interval(0, endNanos)
                 .without(disruptions.all()).stream()
-                        .filter(it -> it.to() == end)
+                        .filter(it -> it.to() == endNanos)
                         .map(period -> new WriteAvailability(trace, calls, period, bound))
                         .flatMap(check ->
-                                declared.stream()
+                                declaredClients.stream()
                                         .flatMap(client ->
                                                 check
                                                         .judge(client)
@@ -142,18 +150,19 @@ public final class ClientProgressCheck {
     ///
     /// @param isComplete whether the run reached its end
     public Optional<Judgement> judge(boolean isComplete) {
-        var violation = violation();
+        var violation = violatingStall();
         if (violation.isPresent()) {
-            return violation.map(this::violated);
+            return violation.map(this::violationResult);
         }
         if (failedWrites.isPresent()) {
             return failedWrites;
         }
-        var doubt = doubt(kinds);
-        var held = doubt.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
+        var doubt = whyRecoveryUnproven(seriesByKind);
+        var held = doubt.isEmpty() && isComplete ? passResult() : Optional.<Judgement>empty();
         boolean isStrict = scenario.expect().never().contains(Judge.ANYTHING);
-        if (held.isPresent() || configured.isEmpty() && !(isStrict && found().isPresent())) {
-            return held.or(() -> isComplete ? readsHeld() : Optional.empty());
+        if (held.isPresent()
+                || configuredBound.isEmpty() && !(isStrict && undecidedFinding().isPresent())) {
+            return held.or(() -> isComplete ? finalReadsPassResult() : Optional.empty());
         }
         return Optional.of(
                 new Judgement(
@@ -164,24 +173,34 @@ public final class ClientProgressCheck {
     }
 
     /// Why the run does not show that all these series have recovered; empty if it does.
-    private Optional<String> doubt(List<CallSeries> series) {
+    private Optional<String> whyRecoveryUnproven(List<CallSeries> series) {
         var evidence =
-                new RecoveryEvidence(trace, disruptions, periods, series, base, base / FRACTION);
-        return undecided()
+                new RecoveryEvidence(
+                        trace,
+                        disruptions,
+                        faultFreePeriods,
+                        series,
+                        baseBound,
+                        baseBound / BOUND_DIVISOR);
+        return undecidedStall()
                 .map(this::whyUndecided)
-                .or(evidence::missing)
+                .or(evidence::describeMissingEvidence)
                 .or(() ->
-                        silent(series)
-                                .flatMap(SilentClients::any)
+                        silentClients(series)
+                                .flatMap(SilentClients::firstUnusualLull)
                                 .map(ClientProgressCheck::whySilent));
     }
 
-    private Optional<SilentClients> silent(List<CallSeries> series) {
+    private Optional<SilentClients> silentClients(List<CallSeries> series) {
         return series.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new SilentClients(
-                                scenario, series, disruptions, periods.getLast(), base / FRACTION));
+                                scenario,
+                                series,
+                                disruptions,
+                                faultFreePeriods.getLast(),
+                                baseBound / BOUND_DIVISOR));
     }
 
     private static String whySilent(Lull lull) {
@@ -190,55 +209,59 @@ public final class ClientProgressCheck {
                 .formatted(
                         lull.series().client(),
                         lull.series().noun(),
-                        instant(lull.span().from()),
-                        instant(lull.span().to()));
+                        formatInstant(lull.span().from()),
+                        formatInstant(lull.span().to()));
     }
 
     /// A wait or a silence that never ended, and that the default check could not decide.
-    public Optional<UnexpectedFinding> found() {
-        if (configured.isPresent() || violation().isPresent() || failedWrites.isPresent()) {
+    public Optional<UnexpectedFinding> undecidedFinding() {
+        if (configuredBound.isPresent()
+                || violatingStall().isPresent()
+                || failedWrites.isPresent()) {
             return Optional.empty();
         }
-        return undecided()
-                .map(stall -> stalled(stall.span(), whyUndecided(stall), witness(stall)))
+        return undecidedStall()
+                .map(stall -> stallFinding(stall.span(), whyUndecided(stall), witness(stall)))
                 .or(() ->
-                        silent(kinds)
-                                .flatMap(it -> it.sinceLastFault(base))
-                                .map(ClientProgressCheck::stalled));
+                        silentClients(seriesByKind)
+                                .flatMap(it -> it.lullSinceLastFault(baseBound))
+                                .map(ClientProgressCheck::stallFinding));
     }
 
-    private static UnexpectedFinding stalled(Lull lull) {
-        return stalled(
+    private static UnexpectedFinding stallFinding(Lull lull) {
+        return stallFinding(
                 lull.span(), whySilent(lull), lull.series().attempts().getLast().call().begin());
     }
 
-    private static UnexpectedFinding stalled(Interval span, String sentence, int witness) {
+    private static UnexpectedFinding stallFinding(Interval span, String sentence, int witness) {
         return new UnexpectedFinding(
                 "stalled-client",
                 Severity.SERVICE,
                 new SimTime(span.from()),
                 new SimTime(span.to()),
-                Printable.of(sentence),
+                Printable.sanitize(sentence),
                 Optional.empty(),
                 "progress: off",
                 witness);
     }
 
     private OptionalLong bound(ClientStall stall) {
-        if (configured.isPresent()) {
-            return OptionalLong.of(base);
+        if (configuredBound.isPresent()) {
+            return OptionalLong.of(baseBound);
         }
-        if (excuse(stall).isPresent()) {
+        if (legitimateCause(stall).isPresent()) {
             return OptionalLong.empty();
         }
         // An acquire that fails while the lock is held may only have timed out.
-        long held = stall.series().held().stream().mapToLong(stall.span()::overlap).sum();
-        return byDefault.of(stall).stream().map(it -> it + held).findFirst();
+        long held =
+                stall.series().lockHeldPeriods().stream().mapToLong(stall.span()::overlap).sum();
+        return defaultBound.boundFor(stall).stream().map(it -> it + held).findFirst();
     }
 
     /// Why a correct system may cause this wait, however long it is.
-    private Optional<String> excuse(ClientStall stall) {
-        if (stall.series().orphaned().stream().anyMatch(it -> it.overlap(stall.span()) > 0)) {
+    private Optional<String> legitimateCause(ClientStall stall) {
+        if (stall.series().lockOrphanedPeriods().stream()
+                .anyMatch(it -> it.overlap(stall.span()) > 0)) {
             return Optional.of("the lock's holder ended, and its lease may not have expired");
         }
         return stall.ending() == Ending.UNKNOWN && disruptions.hasLostPeer(stall.span().to())
@@ -246,28 +269,31 @@ public final class ClientProgressCheck {
                 : Optional.empty();
     }
 
-    private Optional<ClientStall> violation() {
+    private Optional<ClientStall> violatingStall() {
         return stalls.stream()
-                .filter(it -> it.waited() > base && it.waited() > bound(it).orElse(Long.MAX_VALUE))
+                .filter(it ->
+                        it.waitedNanos() > baseBound
+                                && it.waitedNanos() > bound(it).orElse(Long.MAX_VALUE))
                 .min(Comparator.comparingLong(it -> it.span().from()));
     }
 
-    private Optional<ClientStall> undecided() {
+    private Optional<ClientStall> undecidedStall() {
         return stalls.stream()
                 .filter(it -> it.ending() == Ending.UNKNOWN)
-                .filter(it -> it.waited() >= base / FRACTION || lastsFromLastFault(it))
-                .filter(it -> it.series().lastResponse(end) <= it.span().from())
-                .max(Comparator.comparingLong(ClientStall::waited));
+                .filter(it ->
+                        it.waitedNanos() >= baseBound / BOUND_DIVISOR || lastsFromLastFault(it))
+                .filter(it -> it.series().lastResponse(endNanos) <= it.span().from())
+                .max(Comparator.comparingLong(ClientStall::waitedNanos));
     }
 
     private boolean lastsFromLastFault(ClientStall stall) {
-        return stall.period().to() == end
-                && stall.waited() >= ClientStall.NOTICEABLE
-                && end - stall.span().to() <= base / FRACTION
-                && stall.series().lastResponse(end) <= stall.period().from();
+        return stall.faultFreePeriod().to() == endNanos
+                && stall.waitedNanos() >= ClientStall.MIN_FINAL_WAIT_NANOS
+                && endNanos - stall.span().to() <= baseBound / BOUND_DIVISOR
+                && stall.series().lastResponse(endNanos) <= stall.faultFreePeriod().from();
     }
 
-    private Judgement violated(ClientStall stall) {
+    private Judgement violationResult(ClientStall stall) {
         return new Judgement(
                         CheckKind.CLIENT_PROGRESS.id(),
                         Concern.LIVENESS,
@@ -275,7 +301,7 @@ public final class ClientProgressCheck {
                         "%s (%s: %s): %s%s"
                                 .formatted(
                                         headline(stall),
-                                        configured.isPresent()
+                                        configuredBound.isPresent()
                                                 ? "limit"
                                                 : "default of expect.progress",
                                         Quantity.time(bound(stall).orElseThrow()),
@@ -305,7 +331,7 @@ public final class ClientProgressCheck {
         }
         return "; if such failures are correct, as on a former leader, %sset expect.progress: off"
                 .formatted(
-                        declared.contains(stall.series().client())
+                        declaredClients.contains(stall.series().client())
                                 ? ""
                                 : "report them as refused (RefusedException) or ");
     }
@@ -317,17 +343,18 @@ public final class ClientProgressCheck {
                         headline(stall),
                         details(stall),
                         bound.isEmpty()
-                                ? excuse(stall).orElse("a storage fault may need an operator")
+                                ? legitimateCause(stall)
+                                                .orElse("a storage fault may need an operator")
                                         + "; set expect.progress"
                                 : "%s is allowed; lengthen phases.quiet or %s expect.progress"
                                         .formatted(
                                                 Quantity.time(bound.getAsLong()),
-                                                configured.isPresent() ? "lower" : "set"));
+                                                configuredBound.isPresent() ? "lower" : "set"));
     }
 
     private String headline(ClientStall stall) {
         long faultFree =
-                periods.stream()
+                faultFreePeriods.stream()
                         .mapToLong(Interval::from)
                         .filter(it -> it <= stall.span().from())
                         .max()
@@ -336,9 +363,9 @@ public final class ClientProgressCheck {
                 .formatted(
                         stall.series().client(),
                         stall.series().noun(),
-                        instant(stall.span().from()),
-                        instant(stall.span().to()),
-                        instant(faultFree));
+                        formatInstant(stall.span().from()),
+                        formatInstant(stall.span().to()),
+                        formatInstant(faultFree));
     }
 
     private String details(ClientStall stall) {
@@ -347,22 +374,23 @@ public final class ClientProgressCheck {
             parts.add(
                     "'%s' has waited since %s"
                             .formatted(
-                                    quoted(stall.longest().call().begin()),
-                                    instant(stall.longest().from())));
+                                    quoteEntry(stall.longestAttempt().call().begin()),
+                                    formatInstant(stall.longestAttempt().from())));
         }
         stall.lastFailure()
                 .ifPresent(last ->
                         parts.add(
                                 "%s failed, the last with '%s'"
                                         .formatted(
-                                                Quantity.count(stall.failed().size(), "call"),
-                                                quoted(last.call().end().orElseThrow()))));
-        for (var exit : disruptions.fatalExits().stream().limit(LISTED).toList()) {
+                                                Quantity.count(
+                                                        stall.failedAttempts().size(), "call"),
+                                                quoteEntry(last.call().end().orElseThrow()))));
+        for (var exit : disruptions.fatalExits().stream().limit(MAX_LISTED).toList()) {
             parts.add(
                     "%s exited at %s with code %s and has no restartAfter"
                             .formatted(
                                     exit.actor(),
-                                    instant(exit.time().nanos()),
+                                    formatInstant(exit.time().nanos()),
                                     ((ProgramExited) exit.what()).code()));
         }
         return String.join("; ", parts);
@@ -370,7 +398,8 @@ public final class ClientProgressCheck {
 
     /// Whether one call accounts for most of a wait.
     private static boolean isBlocked(ClientStall stall) {
-        return stall.failed().isEmpty() || stall.longest().length() > stall.span().length() / 2;
+        return stall.failedAttempts().isEmpty()
+                || stall.longestAttempt().durationNanos() > stall.span().length() / 2;
     }
 
     /// The invocation of the call that hangs, or the last failure.
@@ -379,13 +408,13 @@ public final class ClientProgressCheck {
                 .filter(_ -> !isBlocked(stall))
                 .map(Attempt::call)
                 .flatMap(it -> it.end())
-                .orElse(stall.longest().call().begin());
+                .orElse(stall.longestAttempt().call().begin());
     }
 
-    private Optional<Judgement> held() {
+    private Optional<Judgement> passResult() {
         return stalls.stream()
                 .filter(it -> it.ending() == Ending.SUCCEEDED)
-                .max(Comparator.comparingLong(ClientStall::waited))
+                .max(Comparator.comparingLong(ClientStall::waitedNanos))
                 .map(slowest ->
                         new Judgement(
                                 CheckKind.CLIENT_PROGRESS.id(),
@@ -393,49 +422,49 @@ public final class ClientProgressCheck {
                                 Answer.HELD,
                                 "longest wait without a fault: %s (%s)%s"
                                         .formatted(
-                                                Quantity.time(slowest.waited()),
+                                                Quantity.time(slowest.waitedNanos()),
                                                 slowest.series().client(),
-                                                unchecked())));
+                                                uncheckedPeriodNote())));
     }
 
     /// Declared clients stop writing at their first success after chaos. If a fault lasts longer,
     /// only their final reads show a recovery, which is a weaker result.
-    private Optional<Judgement> readsHeld() {
-        var tried = kinds.stream().filter(it -> !hasStoppedWriting(it)).toList();
-        return kinds.stream()
+    private Optional<Judgement> finalReadsPassResult() {
+        var tried = seriesByKind.stream().filter(it -> !hasStoppedWriting(it)).toList();
+        return seriesByKind.stream()
                 .filter(this::hasStoppedWriting)
                 .findFirst()
-                .filter(_ -> doubt(tried).isEmpty())
+                .filter(_ -> whyRecoveryUnproven(tried).isEmpty())
                 .map(writes ->
                         new Judgement(
                                 CheckKind.READ_PROGRESS.id(),
                                 Concern.LIVENESS,
                                 Answer.HELD,
                                 "%s began no write after the last fault; end the faults within phases.chaos to check writes too%s"
-                                        .formatted(writes.client(), unchecked())));
+                                        .formatted(writes.client(), uncheckedPeriodNote())));
     }
 
     private boolean hasStoppedWriting(CallSeries calls) {
-        return declared.contains(calls.client())
+        return declaredClients.contains(calls.client())
                 && !calls.noun().equals(CallSeries.READ)
-                && calls.attempts().getLast().from() < periods.getLast().from();
+                && calls.attempts().getLast().from() < faultFreePeriods.getLast().from();
     }
 
     /// A remark on the final period that was not checked; empty if there is none.
-    private String unchecked() {
-        var last = periods.getLast();
-        return last.to() < end
+    private String uncheckedPeriodNote() {
+        var last = faultFreePeriods.getLast();
+        return last.to() < endNanos
                 ? "; not checked after %s, when a lasting disruption began"
-                        .formatted(instant(last.to()))
+                        .formatted(formatInstant(last.to()))
                 : "";
     }
 
-    private String quoted(int entry) {
+    private String quoteEntry(int entry) {
         var line = trace.get(entry).what().toString();
-        return line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line;
+        return line.length() > MAX_QUOTE_LENGTH ? line.substring(0, MAX_QUOTE_LENGTH) + "…" : line;
     }
 
-    private static String instant(long nanos) {
+    private static String formatInstant(long nanos) {
         return Quantity.inMilliseconds(SimTime.format(nanos));
     }
 }

@@ -16,23 +16,24 @@ import java.util.SequencedSet;
 /// check ([ClientProgressCheck]) compares it with a bound. It is usually one call, but may span
 /// retries.
 ///
-/// @param period the enclosing fault-free period
+/// @param faultFreePeriod the enclosing fault-free period
 /// @param span from the first call to the response, or to when the client last waited
-/// @param waited the part of the span that counts: calls, and the pauses before calls that failed
-/// @param failed the calls that failed in this time
-/// @param longest the call that was pending for the longest time
+/// @param waitedNanos the part of the span that counts: calls, and the pauses before calls that
+///   failed
+/// @param failedAttempts the calls that failed in this time
+/// @param longestAttempt the call that was pending for the longest time
 /// @param ending the response that ended the wait; [Ending#UNKNOWN] if none came in the period
 record ClientStall(
         CallSeries series,
-        Interval period,
+        Interval faultFreePeriod,
         Interval span,
-        long waited,
-        List<Attempt> failed,
-        Attempt longest,
+        long waitedNanos,
+        List<Attempt> failedAttempts,
+        Attempt longestAttempt,
         Ending ending) {
 
     /// A shorter wait at the end of a run is ignored.
-    static final long NOTICEABLE = Duration.ofSeconds(1).toNanos();
+    static final long MIN_FINAL_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// The waits of a series, in order of time.
     ///
@@ -55,7 +56,7 @@ record ClientStall(
             }
             events.sort(Comparator.comparingLong(Event::time));
             var stopwatch = new Stopwatch(series, period, longestPause);
-            events.forEach(stopwatch::read);
+            events.forEach(stopwatch::onEvent);
             stopwatch.stop(Ending.UNKNOWN);
             stalls.addAll(stopwatch.stalls);
         }
@@ -63,7 +64,7 @@ record ClientStall(
     }
 
     Optional<Attempt> lastFailure() {
-        return failed.isEmpty() ? Optional.empty() : Optional.of(failed.getLast());
+        return failedAttempts.isEmpty() ? Optional.empty() : Optional.of(failedAttempts.getLast());
     }
 
     private record Event(long time, Attempt attempt, boolean isInvocation) {}
@@ -71,68 +72,70 @@ record ClientStall(
     private static final class Stopwatch {
 
         private final CallSeries series;
-        private final Interval period;
-        private final long longestPause;
+        private final Interval faultFreePeriod;
+        private final long maxPauseNanos;
         private final List<ClientStall> stalls = new ArrayList<>();
-        private final SequencedSet<Attempt> pending = new LinkedHashSet<>();
-        private final List<Attempt> failed = new ArrayList<>();
-        private Optional<Attempt> longest = Optional.empty(); // empty between waits
-        private long since;
+        private final SequencedSet<Attempt> pendingAttempts = new LinkedHashSet<>();
+        private final List<Attempt> failedAttempts = new ArrayList<>();
+        private Optional<Attempt> longestAttempt = Optional.empty(); // empty between waits
+        private long startNanos;
         private long now;
-        private long waited;
+        private long waitedNanos;
 
         /// Counts only once a later call fails: the service may have recovered during the pause.
-        private long paused;
+        private long pausedNanos;
 
-        Stopwatch(CallSeries series, Interval period, long longestPause) {
+        Stopwatch(CallSeries series, Interval faultFreePeriod, long maxPauseNanos) {
             this.series = series;
-            this.period = period;
-            this.longestPause = longestPause;
+            this.faultFreePeriod = faultFreePeriod;
+            this.maxPauseNanos = maxPauseNanos;
         }
 
-        void read(Event event) {
+        void onEvent(Event event) {
             var attempt = event.attempt;
-            if (longest.isEmpty()) {
-                since = event.time;
-            } else if (pending.isEmpty()) {
-                paused += Math.min(event.time - now, longestPause);
+            if (longestAttempt.isEmpty()) {
+                startNanos = event.time;
+            } else if (pendingAttempts.isEmpty()) {
+                pausedNanos += Math.min(event.time - now, maxPauseNanos);
             } else {
-                waited += event.time - now;
+                waitedNanos += event.time - now;
             }
             now = event.time;
             if (event.isInvocation) {
-                pending.add(attempt);
-                longest = longest.filter(it -> it.length() >= attempt.length());
-                longest = longest.or(() -> Optional.of(attempt));
+                pendingAttempts.add(attempt);
+                longestAttempt =
+                        longestAttempt.filter(it -> it.durationNanos() >= attempt.durationNanos());
+                longestAttempt = longestAttempt.or(() -> Optional.of(attempt));
                 return;
             }
-            pending.remove(attempt);
-            var ending = attempt.to() > period.to() ? Ending.UNKNOWN : attempt.ending();
+            pendingAttempts.remove(attempt);
+            var ending = attempt.to() > faultFreePeriod.to() ? Ending.UNKNOWN : attempt.ending();
             if (ending.isResponse()) {
                 stop(ending);
             } else if (ending == Ending.FAILED) {
-                failed.add(attempt);
-                waited += paused;
-                paused = 0;
+                failedAttempts.add(attempt);
+                waitedNanos += pausedNanos;
+                pausedNanos = 0;
             }
         }
 
         void stop(Ending ending) {
-            longest.ifPresent(call ->
+            longestAttempt.ifPresent(call ->
                     stalls.add(
                             new ClientStall(
                                     series,
-                                    period,
-                                    new Interval(since, now),
-                                    waited,
-                                    List.copyOf(failed),
+                                    faultFreePeriod,
+                                    new Interval(startNanos, now),
+                                    waitedNanos,
+                                    List.copyOf(failedAttempts),
                                     call,
                                     ending)));
-            longest = pending.stream().max(Comparator.comparingLong(Attempt::length));
-            failed.clear();
-            since = now;
-            waited = 0;
-            paused = 0;
+            longestAttempt =
+                    pendingAttempts.stream().max(Comparator.comparingLong(Attempt::durationNanos));
+            failedAttempts.clear();
+            startNanos = now;
+            waitedNanos = 0;
+            pausedNanos = 0;
         }
     }
 }

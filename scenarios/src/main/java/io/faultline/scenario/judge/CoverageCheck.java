@@ -34,7 +34,7 @@ final class CoverageCheck implements Check {
                         && run.assertions().isEmpty();
         if (expectsNothing && !run.hasShards()) {
             results.add(
-                    vacuous(
+                    vacuousResult(
                             CheckKind.HAS_EXPECTATIONS.of(
                                     switch (scenario.system()) {
                                         case Model _, Adapters _ -> "actors";
@@ -48,7 +48,7 @@ final class CoverageCheck implements Check {
                 .findFirst()
                 .ifPresent(stray ->
                         results.add(
-                                vacuous(
+                                vacuousResult(
                                         CheckKind.SIMULATED_THREADS.id(),
                                         stray.place()
                                                 + " starts a thread outside the simulation, which"
@@ -56,10 +56,10 @@ final class CoverageCheck implements Check {
                                                 + " Program")));
         int planned = scenario.faults().size() - run.omittedFaults().size();
         if (planned > 0) {
-            results.add(faults(run, planned));
+            results.add(checkFaultsTookEffect(run, planned));
         } else if (expectsNothing && scenario.script().isEmpty()) {
             results.add(
-                    vacuous(
+                    vacuousResult(
                             CheckKind.TESTS_SOMETHING.id(),
                             "the scenario has no faults, script or expectations, so the run tests"
                                     + " nothing"));
@@ -67,11 +67,11 @@ final class CoverageCheck implements Check {
         return results;
     }
 
-    private static Judgement vacuous(CheckId check, String finding) {
+    private static Judgement vacuousResult(CheckId check, String finding) {
         return new Judgement(check, Concern.COVERAGE, Answer.INCONCLUSIVE, finding);
     }
 
-    private static Judgement faults(FinishedRun run, int planned) {
+    private static Judgement checkFaultsTookEffect(FinishedRun run, int planned) {
         var trace = run.trace();
         long effective =
                 trace.all(FaultTookEffect.class).map(FaultTookEffect::fault).distinct().count();
@@ -83,8 +83,8 @@ final class CoverageCheck implements Check {
                 effective
                         + " of "
                         + planned
-                        + repetitions(trace)
-                        + LateFault.in(run).map(it -> "; " + it.sentence()).orElse("")
+                        + describeRepetitions(trace)
+                        + LateFault.in(run).map(it -> "; " + it.description()).orElse("")
                         + (effective < planned && run.isComplete()
                                 ? new IneffectiveFaults(run.scenario(), run.omittedFaults(), trace)
                                         .reasons()
@@ -93,7 +93,7 @@ final class CoverageCheck implements Check {
 
     /// For example `, 17 of 20 times, 2 skipped by the budget`; empty if no fault was repeated or
     /// skipped.
-    private static String repetitions(Trace trace) {
+    private static String describeRepetitions(Trace trace) {
         var text = new StringBuilder();
         if (trace.all(FaultInjected.class).anyMatch(fault -> fault.occurrence() > 1)) {
             text.append(

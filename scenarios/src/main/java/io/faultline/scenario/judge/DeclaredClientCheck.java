@@ -35,7 +35,8 @@ final class DeclaredClientCheck {
     private final ClientHistory history;
 
     // Both are looked up, never iterated.
-    private final Map<String, Map<Status, Annotation<ClientStatus>>> latest = new HashMap<>();
+    private final Map<String, Map<Status, Annotation<ClientStatus>>> latestReports =
+            new HashMap<>();
     private final Map<String, Trace.Entry> exits = new HashMap<>();
 
     DeclaredClientCheck(
@@ -43,9 +44,9 @@ final class DeclaredClientCheck {
         this.clients = clients;
         this.system = system;
         this.history = history;
-        clients.names().forEach(name -> latest.put(name, new EnumMap<>(Status.class)));
+        clients.names().forEach(name -> latestReports.put(name, new EnumMap<>(Status.class)));
         for (var report : Annotation.in(trace, ClientStatus.class)) {
-            latest.get(report.entry().actor()).put(report.value().status(), report);
+            latestReports.get(report.entry().actor()).put(report.value().status(), report);
         }
         for (var entry : trace.only(ProgramStarted.class, ProgramExited.class)) {
             if (entry.what() instanceof ProgramExited) {
@@ -60,29 +61,30 @@ final class DeclaredClientCheck {
     ///
     /// @param isComplete whether the run reached its end
     List<Judgement> judge(boolean isComplete) {
-        return lacking(Status.READY)
-                .map(this::notReady)
-                .or(this::misread)
+        return firstClientWithout(Status.READY)
+                .map(this::notReadyResult)
+                .or(this::checkMisreadResponses)
                 .or(() ->
-                        lacking(Status.DONE)
+                        firstClientWithout(Status.DONE)
                                 .filter(_ -> isComplete)
                                 .map(name ->
-                                        open(
+                                        inconclusiveResult(
                                                 CheckKind.FINAL_READ,
                                                 name,
                                                 Status.UNREAD,
                                                 "; if the service is only slow to recover, raise"
                                                         + " phases.quiet")))
-                .or(() -> withoutLoad().filter(_ -> isComplete))
+                .or(() -> checkLoadSent().filter(_ -> isComplete))
                 .stream()
                 .toList();
     }
 
     /// Waiting longer helps only if the last failure was that of an unavailable service.
-    private Judgement notReady(String client) {
-        return last(client, Status.MISCONFIGURED) > last(client, Status.WAITING)
-                ? open(CheckKind.CLIENTS_READY, client, Status.MISCONFIGURED, "")
-                : open(
+    private Judgement notReadyResult(String client) {
+        return lastReportIndex(client, Status.MISCONFIGURED)
+                        > lastReportIndex(client, Status.WAITING)
+                ? inconclusiveResult(CheckKind.CLIENTS_READY, client, Status.MISCONFIGURED, "")
+                : inconclusiveResult(
                         CheckKind.CLIENTS_READY,
                         client,
                         Status.WAITING,
@@ -90,22 +92,25 @@ final class DeclaredClientCheck {
     }
 
     /// A response that was not understood may have hidden an anomaly.
-    private Optional<Judgement> misread() {
+    private Optional<Judgement> checkMisreadResponses() {
         return clients.names().stream()
-                .filter(name -> last(name, Status.MISREAD) > last(name, Status.READY))
+                .filter(name ->
+                        lastReportIndex(name, Status.MISREAD) > lastReportIndex(name, Status.READY))
                 .findFirst()
-                .map(name -> open(CheckKind.RESPONSES_UNDERSTOOD, name, Status.MISREAD, ""));
+                .map(name ->
+                        inconclusiveResult(
+                                CheckKind.RESPONSES_UNDERSTOOD, name, Status.MISREAD, ""));
     }
 
     /// The trace index of a client's last report of a status; -1 if there is none.
-    private int last(String client, Status status) {
-        return Optional.ofNullable(latest.get(client).get(status))
+    private int lastReportIndex(String client, Status status) {
+        return Optional.ofNullable(latestReports.get(client).get(status))
                 .map(it -> it.entry().index())
                 .orElse(-1);
     }
 
     /// The write that proves a service ready must not be all that the checks have seen.
-    private Optional<Judgement> withoutLoad() {
+    private Optional<Judgement> checkLoadSent() {
         var loaded =
                 history.calls().stream()
                         .filter(call -> call.status() == ClientCall.Status.OK)
@@ -125,29 +130,30 @@ final class DeclaredClientCheck {
     }
 
     private boolean isAfterWarmup(ClientCall call) {
-        var ready = latest.getOrDefault(call.client(), Map.of()).get(Status.READY);
+        var ready = latestReports.getOrDefault(call.client(), Map.of()).get(Status.READY);
         return ready != null && call.begin() > ready.entry().index();
     }
 
-    private Optional<String> lacking(Status status) {
+    private Optional<String> firstClientWithout(Status status) {
         return clients.names().stream()
-                .filter(name -> !latest.get(name).containsKey(status))
+                .filter(name -> !latestReports.get(name).containsKey(status))
                 .findFirst();
     }
 
-    private Judgement open(CheckKind check, String client, Status failure, String remedy) {
-        var last = Optional.ofNullable(latest.get(client).get(failure));
+    private Judgement inconclusiveResult(
+            CheckKind check, String client, Status failure, String remedy) {
+        var last = Optional.ofNullable(latestReports.get(client).get(failure));
         var reason =
                 last.map(it -> it.value().reason())
                         .orElse("it was down, or still waiting for a response");
-        var exited = exited(client);
+        var exited = describeExitedServers(client);
         return new Judgement(
                         check.id(),
                         Concern.COMPLETION, // so that allowing vacuous runs does not turn it green
                         Answer.INCONCLUSIVE,
                         client
                                 + ": "
-                                + Printable.of(reason)
+                                + Printable.sanitize(reason)
                                 + (exited.isEmpty()
                                         ? remedy
                                         : "; " + exited + restartAdvice(client)),
@@ -169,7 +175,7 @@ final class DeclaredClientCheck {
     }
 
     /// Describes the client's servers that have exited.
-    private String exited(String client) {
+    private String describeExitedServers(String client) {
         return servers(client)
                 .filter(exits::containsKey)
                 .map(exits::get)

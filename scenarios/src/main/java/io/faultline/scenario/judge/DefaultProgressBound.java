@@ -24,31 +24,31 @@ import java.util.Set;
 /// backoff, the system's usual slowness and the after-effects of faults.
 final class DefaultProgressBound {
 
-    static final long BASE = ProgramHistory.RECOVERY_BOUND.toNanos();
+    static final long MIN_BOUND_NANOS = ProgramHistory.RECOVERY_BOUND.toNanos();
 
     /// Fits into the 30 s that the default phases of declared clients leave after chaos.
-    private static final long READ_ONLY = Duration.ofSeconds(25).toNanos();
+    private static final long MIN_WRITE_BOUND_NANOS = Duration.ofSeconds(25).toNanos();
 
     /// TCP's `TCP_RTO_MAX`, which is also gRPC's longest backoff.
-    private static final long LONGEST_BACKOFF = Duration.ofSeconds(120).toNanos();
+    private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(120).toNanos();
 
     /// The time to recover after the retry that gets through.
-    private static final long AFTER_BACKOFF = Duration.ofSeconds(10).toNanos();
+    private static final long RECOVERY_AFTER_BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// A client that waits this long for one call has no effective timeout.
-    private static final long BLOCKED = Duration.ofSeconds(10).toNanos();
+    private static final long BLOCKED_CALL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private static final long DNS_CACHE = Duration.ofSeconds(30).toNanos();
+    private static final long DNS_CACHE_TTL_NANOS = Duration.ofSeconds(30).toNanos();
     private static final double HIGH_QUANTILE = 0.999;
 
     /// After these, a correct system may stop until an operator repairs it.
-    private static final Set<Class<?>> DAMAGING =
+    private static final Set<Class<?>> DATA_DAMAGING_FAULTS =
             Set.of(Wipe.class, DiskCorruption.class, DiskError.class, DiskFull.class);
 
     private final List<PlannedFault> faults;
     private final Trace trace;
     private final List<Interval> disruptions;
-    private final OptionalLong usual;
+    private final OptionalLong longestFaultFreeWait;
 
     DefaultProgressBound(
             List<PlannedFault> faults,
@@ -58,12 +58,16 @@ final class DefaultProgressBound {
         this.faults = faults;
         this.trace = trace;
         this.disruptions = disruptions.all();
-        usual = usual(series.stream().flatMap(it -> it.attempts().stream()).toList(), disruptions);
+        longestFaultFreeWait =
+                longestFaultFreeWait(
+                        series.stream().flatMap(it -> it.attempts().stream()).toList(),
+                        disruptions);
     }
 
     /// The longest wait that needed no fault: the start of the system, or a slow call. Empty if no
     /// call ever succeeded.
-    private static OptionalLong usual(List<Attempt> attempts, Disruptions disruptions) {
+    private static OptionalLong longestFaultFreeWait(
+            List<Attempt> attempts, Disruptions disruptions) {
         var succeeded = attempts.stream().filter(it -> it.ending() == Ending.SUCCEEDED).toList();
         if (succeeded.isEmpty()) {
             return OptionalLong.empty();
@@ -72,9 +76,9 @@ final class DefaultProgressBound {
         long firstSuccess = succeeded.stream().mapToLong(Attempt::to).min().orElseThrow();
         long slowestCall =
                 succeeded.stream()
-                        .filter(it -> it.to() < disruptions.firstFault())
+                        .filter(it -> it.to() < disruptions.firstFaultTime())
                         .filter(it -> !it.call().kind().isOfLocks())
-                        .mapToLong(Attempt::length)
+                        .mapToLong(Attempt::durationNanos)
                         .max()
                         .orElse(0);
         long start = Math.max(firstSuccess - firstCall, disruptions.slowestStart(firstSuccess));
@@ -83,11 +87,11 @@ final class DefaultProgressBound {
 
     /// Whether the system ever worked, so that it can be expected to work again.
     boolean hasWorked() {
-        return usual.isPresent();
+        return longestFaultFreeWait.isPresent();
     }
 
     /// The bound for a wait in nanoseconds; empty if stored data was damaged before it.
-    OptionalLong of(ClientStall stall) {
+    OptionalLong boundFor(ClientStall stall) {
         long since = stall.span().from();
         if (isDamaged(since)) {
             return OptionalLong.empty();
@@ -98,26 +102,30 @@ final class DefaultProgressBound {
                 break;
             }
             var healed = fault(((FaultHealed) entry.what()).fault());
-            lingering = Math.max(lingering, entry.time().nanos() + afterEffects(healed) - since);
+            lingering =
+                    Math.max(lingering, entry.time().nanos() + afterEffectNanos(healed) - since);
         }
-        long backoff = nextRetry(stall) - since + AFTER_BACKOFF;
-        return OptionalLong.of(Math.max(BASE, backoff) + usual.orElse(0) + lingering);
+        long backoff = nextRetryDelay(stall) - since + RECOVERY_AFTER_BACKOFF_NANOS;
+        return OptionalLong.of(
+                Math.max(MIN_BOUND_NANOS, backoff) + longestFaultFreeWait.orElse(0) + lingering);
     }
 
     /// For how long writes may fail after the last outage while reads succeed.
-    long ofWrites() {
+    long writeBound() {
         long outage =
                 disruptions.isEmpty() || disruptions.getLast().from() == 0
                         ? 0
                         : disruptions.getLast().length();
-        return Math.max(READ_ONLY, Math.min(outage, LONGEST_BACKOFF) + AFTER_BACKOFF);
+        return Math.max(
+                MIN_WRITE_BOUND_NANOS,
+                Math.min(outage, MAX_BACKOFF_NANOS) + RECOVERY_AFTER_BACKOFF_NANOS);
     }
 
     /// Whether a fault had damaged stored data by a given time.
     boolean isDamaged(long until) {
         for (var entry : trace.only(FaultTookEffect.class)) {
             if (entry.time().nanos() <= until
-                    && DAMAGING.contains(
+                    && DATA_DAMAGING_FAULTS.contains(
                             fault(((FaultTookEffect) entry.what()).fault()).getClass())) {
                 return true;
             }
@@ -130,19 +138,19 @@ final class DefaultProgressBound {
     }
 
     /// How long delayed packets, clock steps and cached addresses outlast a fault.
-    private static long afterEffects(Fault fault) {
+    private static long afterEffectNanos(Fault fault) {
         var aftermath = fault.aftermath();
         return (long) aftermath.late().quantile(HIGH_QUANTILE)
                 + aftermath.clockStep().toNanos()
-                + (fault instanceof AddressChange ? DNS_CACHE : 0);
+                + (fault instanceof AddressChange ? DNS_CACHE_TTL_NANOS : 0);
     }
 
     /// With exponential backoff, the next retry comes up to the length of an outage after its end.
     /// A blocked call may be on a connection that backed off while the client used others.
-    private long nextRetry(ClientStall stall) {
+    private long nextRetryDelay(ClientStall stall) {
         long since = stall.span().from();
         long response = stall.series().lastResponse(since);
-        boolean isBlocked = stall.longest().length() >= BLOCKED;
+        boolean isBlocked = stall.longestAttempt().durationNanos() >= BLOCKED_CALL_NANOS;
         long outage = Long.MAX_VALUE;
         long retry = 0;
         for (var disruption : disruptions) {
@@ -156,7 +164,7 @@ final class DefaultProgressBound {
             retry =
                     Math.max(
                             retry,
-                            disruption.to() + Math.min(disruption.to() - from, LONGEST_BACKOFF));
+                            disruption.to() + Math.min(disruption.to() - from, MAX_BACKOFF_NANOS));
         }
         return retry;
     }

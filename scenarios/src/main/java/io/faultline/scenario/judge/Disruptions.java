@@ -31,20 +31,20 @@ final class Disruptions {
 
     /// A program that exits more often without a new fault is in a crash loop, which excuses
     /// nothing.
-    private static final int EXCUSED_EXITS = 2;
+    private static final int MAX_EXCUSED_EXITS = 2;
 
     private final List<Interval> intervals = new ArrayList<>();
-    private final SortedMap<String, Trace.Entry> exited = new TreeMap<>();
+    private final SortedMap<String, Trace.Entry> exitsAwaitingRestart = new TreeMap<>();
 
     // The order of these has no effect.
-    private final Map<Object, Long> active = new HashMap<>();
-    private final Map<String, Integer> exits = new HashMap<>();
+    private final Map<Object, Long> activeSinceByCause = new HashMap<>();
+    private final Map<String, Integer> exitCounts = new HashMap<>();
     private final Map<String, Long> firstStarts = new HashMap<>();
-    private final Map<String, Long> firstPorts = new HashMap<>();
+    private final Map<String, Long> firstPortOpenTimes = new HashMap<>();
     private final Set<InjectionId> healed = new HashSet<>();
 
     private final long end;
-    private long firstFault;
+    private long firstFaultTime;
 
     private record Down(String host) {}
 
@@ -54,7 +54,7 @@ final class Disruptions {
     ///   a port
     Disruptions(SystemUnderTest system, Set<String> clients, Trace trace, long end) {
         this.end = end;
-        firstFault = end;
+        firstFaultTime = end;
         trace.all(FaultHealed.class).map(InjectionId::of).forEach(healed::add);
         trace.only(
                         FaultInjected.class,
@@ -68,13 +68,13 @@ final class Disruptions {
                         ProgramExited.class,
                         PortOpened.class)
                 .forEach(this::read);
-        active.values().forEach(from -> intervals.add(new Interval(from, end)));
-        firstPorts.keySet().stream()
+        activeSinceByCause.values().forEach(from -> intervals.add(new Interval(from, end)));
+        firstPortOpenTimes.keySet().stream()
                 .filter(it -> !clients.contains(it))
                 .forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
-        for (var exit : List.copyOf(exited.values())) {
-            if (system.restarts(exit.actor(), code(exit))) {
-                restarted(exit.actor(), end);
+        for (var exit : List.copyOf(exitsAwaitingRestart.values())) {
+            if (system.restarts(exit.actor(), exitCode(exit))) {
+                onProgramRestart(exit.actor(), end);
             } else if (hasClosedPort(exit) && !clients.contains(exit.actor())) {
                 intervals.add(new Interval(exit.time().nanos(), end));
             }
@@ -87,73 +87,76 @@ final class Disruptions {
             case FaultInjected fault -> {
                 var strike = InjectionId.of(fault);
                 begin(strike, now);
-                if (HostLifecycles.MOMENTARY.contains(fault.kind()) && !healed.contains(strike)) {
+                if (HostLifecycles.INSTANTANEOUS_FAULTS.contains(fault.kind())
+                        && !healed.contains(strike)) {
                     finish(strike, now);
                 }
             }
             case FaultHealed fault -> finish(InjectionId.of(fault), now);
-            case NodeCrashed(var node) -> down(node.name(), now);
-            case NodeStopped(var node) -> down(node.name(), now);
+            case NodeCrashed(var node) -> onHostDown(node.name(), now);
+            case NodeStopped(var node) -> onHostDown(node.name(), now);
             case NodeRestarted(var node, _) -> finish(new Down(node.name()), now);
             case NodePaused(var node) -> begin(new Paused(node.name()), now);
             case NodeResumed(var node) -> finish(new Paused(node.name()), now);
             case ProgramStarted _ -> {
                 firstStarts.putIfAbsent(entry.actor(), now);
-                restarted(entry.actor(), now);
+                onProgramRestart(entry.actor(), now);
             }
-            case ProgramExited _ -> exited.put(entry.actor(), entry);
-            default -> firstPorts.putIfAbsent(entry.actor(), now);
+            case ProgramExited _ -> exitsAwaitingRestart.put(entry.actor(), entry);
+            default -> firstPortOpenTimes.putIfAbsent(entry.actor(), now);
         }
     }
 
-    private void down(String host, long now) {
+    private void onHostDown(String host, long now) {
         finish(new Paused(host), now);
         begin(new Down(host), now);
     }
 
     private void begin(Object cause, long now) {
-        firstFault = Math.min(firstFault, now);
-        active.putIfAbsent(cause, now);
+        firstFaultTime = Math.min(firstFaultTime, now);
+        activeSinceByCause.putIfAbsent(cause, now);
     }
 
     private void finish(Object cause, long now) {
-        var from = active.remove(cause);
+        var from = activeSinceByCause.remove(cause);
         if (from != null) {
             intervals.add(new Interval(from, now));
-            exits.clear();
+            exitCounts.clear();
         }
     }
 
-    private void restarted(String program, long now) {
-        var exit = exited.remove(program);
+    private void onProgramRestart(String program, long now) {
+        var exit = exitsAwaitingRestart.remove(program);
         if (exit != null
-                && (exits.merge(program, 1, Integer::sum) <= EXCUSED_EXITS || !active.isEmpty())) {
+                && (exitCounts.merge(program, 1, Integer::sum) <= MAX_EXCUSED_EXITS
+                        || !activeSinceByCause.isEmpty())) {
             intervals.add(new Interval(exit.time().nanos(), now));
         }
     }
 
-    private static int code(Trace.Entry exit) {
+    private static int exitCode(Trace.Entry exit) {
         return ((ProgramExited) exit.what()).code();
     }
 
     private boolean hasClosedPort(Trace.Entry exit) {
-        return code(exit) == 0 && firstPorts.containsKey(exit.actor());
+        return exitCode(exit) == 0 && firstPortOpenTimes.containsKey(exit.actor());
     }
 
     /// Whether a program with a port finished before a given time. It may have served the others.
     boolean hasLostPeer(long until) {
-        return exited.values().stream()
+        return exitsAwaitingRestart.values().stream()
                 .anyMatch(it -> hasClosedPort(it) && it.time().nanos() < until);
     }
 
     /// Whether a program exited with code 0, and nothing restarts it.
     boolean hasFinished(String program) {
-        return exited.containsKey(program) && code(exited.get(program)) == 0;
+        return exitsAwaitingRestart.containsKey(program)
+                && exitCode(exitsAwaitingRestart.get(program)) == 0;
     }
 
     /// When the first fault began; the end of the run if there was none.
-    long firstFault() {
-        return firstFault;
+    long firstFaultTime() {
+        return firstFaultTime;
     }
 
     /// The disruptions, merged and in order of time.
@@ -162,14 +165,14 @@ final class Disruptions {
     }
 
     /// The periods without disruption after the first fault.
-    List<Interval> faultFree() {
-        return new Interval(firstFault, end).without(intervals);
+    List<Interval> faultFreePeriods() {
+        return new Interval(firstFaultTime, end).without(intervals);
     }
 
     /// The longest time from a first start to the first open port, among the ports opened by a
     /// given time.
     long slowestStart(long until) {
-        return firstPorts.entrySet().stream()
+        return firstPortOpenTimes.entrySet().stream()
                 .filter(it -> it.getValue() <= until)
                 .mapToLong(it -> it.getValue() - firstStarts.get(it.getKey()))
                 .max()
@@ -178,6 +181,6 @@ final class Disruptions {
 
     /// The last exits of the programs that failed and that nothing restarts.
     List<Trace.Entry> fatalExits() {
-        return exited.values().stream().filter(it -> code(it) != 0).toList();
+        return exitsAwaitingRestart.values().stream().filter(it -> exitCode(it) != 0).toList();
     }
 }

@@ -14,7 +14,7 @@ import io.faultline.scenario.execution.MemoryWatch;
 record EarlyEnd(FinishedRun run) {
 
     /// Whether the programs' output or the memory ran into a limit. Such a cause leads the summary.
-    boolean isExhausted() {
+    boolean hitResourceLimit() {
         return run.output().memory().isPresent() || run.output().flood().isPresent();
     }
 
@@ -22,13 +22,15 @@ record EarlyEnd(FinishedRun run) {
         var output = run.output();
         return output.memory()
                 .map(shortage ->
-                        open(
+                        inconclusiveResult(
                                 CheckKind.MEMORY,
                                 MemoryWatch.remedy(output.outcome(), run.scenario(), shortage)))
-                .orElseGet(() -> open(CheckKind.COMPLETION, output.flood().orElseGet(this::cause)));
+                .orElseGet(() ->
+                        inconclusiveResult(
+                                CheckKind.COMPLETION, output.flood().orElseGet(this::cause)));
     }
 
-    private static Judgement open(CheckKind kind, String cause) {
+    private static Judgement inconclusiveResult(CheckKind kind, String cause) {
         return new Judgement(kind.id(), Concern.COMPLETION, Answer.INCONCLUSIVE, cause);
     }
 
@@ -41,7 +43,7 @@ record EarlyEnd(FinishedRun run) {
         var loop = CrashLoop.in(run.scenario(), run.trace());
         if (loop.isPresent()) {
             return "stopped at %s, because %s exited in the same way %s times before the first fault"
-                    .formatted(run.end(), loop.get().actor(), CrashLoop.EXITS);
+                    .formatted(run.end(), loop.get().actor(), CrashLoop.EXITS_PER_LOOP);
         }
         return run.output().outcome().ending() == Outcome.Ending.BUDGET
                 ? "the limit of %s was reached at %s"

@@ -27,10 +27,10 @@ final class ExitCauses {
                     "(Exception in thread|Caused by:|panic:|fatal error:)"
                             + " .*|[\\w.$]*(Exception|Error)( \\[\\w+])?(:.*)?");
 
-    private static final int KEPT = 200;
+    private static final int MAX_RECENT_ENTRIES = 200;
 
     /// An error that was printed longer before an exit is not taken for its cause.
-    private static final Duration RECENT = Duration.ofSeconds(10);
+    private static final Duration MAX_ERROR_AGE = Duration.ofSeconds(10);
 
     /// @param error the exception, signal or error message
     /// @param lastLine the last line that is no stack frame, unless it adds nothing to the error
@@ -38,21 +38,21 @@ final class ExitCauses {
     record Cause(Optional<String> error, Optional<String> lastLine, Optional<Trace.Entry> crash) {}
 
     /// The latest lines and crashes of each host since its start; looked up, never iterated.
-    private final Map<String, Deque<Trace.Entry>> recent = new HashMap<>();
+    private final Map<String, Deque<Trace.Entry>> recentEntriesByHost = new HashMap<>();
 
     void read(Trace.Entry entry) {
         switch (entry.what()) {
-            case ProgramStarted _ -> recent.remove(entry.actor());
-            case Printed(var line, _) when isSentence(line) -> keep(entry);
-            case UncaughtException _, AssertionFailed _, ProcessCrashed _ -> keep(entry);
+            case ProgramStarted _ -> recentEntriesByHost.remove(entry.actor());
+            case Printed(var line, _) when isSentence(line) -> addRecentEntry(entry);
+            case UncaughtException _, AssertionFailed _, ProcessCrashed _ -> addRecentEntry(entry);
             default -> {}
         }
     }
 
-    private void keep(Trace.Entry entry) {
-        var entries = recent.computeIfAbsent(entry.actor(), _ -> new ArrayDeque<>());
+    private void addRecentEntry(Trace.Entry entry) {
+        var entries = recentEntriesByHost.computeIfAbsent(entry.actor(), _ -> new ArrayDeque<>());
         entries.addFirst(entry);
-        if (entries.size() > KEPT) {
+        if (entries.size() > MAX_RECENT_ENTRIES) {
             entries.removeLast();
         }
     }
@@ -62,11 +62,11 @@ final class ExitCauses {
     }
 
     /// The cause of an exit, once all entries before it have been read.
-    Cause of(Trace.Entry exit) {
-        var all = List.copyOf(recent.getOrDefault(exit.actor(), new ArrayDeque<>()));
+    Cause causeOf(Trace.Entry exit) {
+        var all = List.copyOf(recentEntriesByHost.getOrDefault(exit.actor(), new ArrayDeque<>()));
         var latest =
                 all.stream()
-                        .filter(it -> exit.time().since(it.time()).compareTo(RECENT) <= 0)
+                        .filter(it -> exit.time().since(it.time()).compareTo(MAX_ERROR_AGE) <= 0)
                         .toList();
         var crash =
                 latest.stream()

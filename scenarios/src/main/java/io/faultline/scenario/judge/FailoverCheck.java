@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 final class FailoverCheck {
 
     /// The faults that do nothing but take hosts down or cut them off.
-    private static final Set<String> OUTAGES =
+    private static final Set<String> OUTAGE_FAULTS =
             Stream.of(
                             Crash.class,
                             Kill.class,
@@ -78,7 +78,7 @@ final class FailoverCheck {
     /// A period in which a tolerable set of replicas was down.
     ///
     /// @param previous the period before it, in which calls must have worked
-    private record Loss(Interval previous, Interval period, Set<String> down) {}
+    private record Loss(Interval previous, Interval period, Set<String> downReplicas) {}
 
     private record Wait(Loss loss, ClientStall stall) {}
 
@@ -88,7 +88,7 @@ final class FailoverCheck {
         history = run.history().programs().orElseThrow();
         groups =
                 bound.nodes().isEmpty()
-                        ? history.setup().groups()
+                        ? history.setup().replicaGroups()
                         : List.of(bound.nodes().stream().map(NodeId::name).toList());
     }
 
@@ -108,15 +108,15 @@ final class FailoverCheck {
         var violation =
                 waits.stream()
                         .flatMap(List::stream)
-                        .filter(it -> it.stall.waited() > bound.within().toNanos())
+                        .filter(it -> it.stall.waitedNanos() > bound.within().toNanos())
                         .findFirst();
         if (violation.isPresent()) {
-            return violated(violation.get());
+            return violationResult(violation.get());
         }
         var survived = waits.stream().filter(FailoverCheck::showsSurvival).toList();
         return survived.stream()
                 .flatMap(List::stream)
-                .max(Comparator.comparingLong(it -> it.stall.waited()))
+                .max(Comparator.comparingLong(it -> it.stall.waitedNanos()))
                 .map(slowest ->
                         new Judgement(
                                 CheckKind.FAILOVER.id(),
@@ -125,9 +125,9 @@ final class FailoverCheck {
                                 "longest wait in %s: %s (%s, without %s)"
                                         .formatted(
                                                 Quantity.count(survived.size(), "outage"),
-                                                Quantity.time(slowest.stall.waited()),
+                                                Quantity.time(slowest.stall.waitedNanos()),
                                                 slowest.stall.series().client(),
-                                                String.join(", ", slowest.loss.down))))
+                                                String.join(", ", slowest.loss.downReplicas))))
                 .orElseGet(() ->
                         new Judgement(
                                 CheckKind.FAILOVER.id(),
@@ -153,12 +153,14 @@ final class FailoverCheck {
         return waits.stream()
                         .anyMatch(it ->
                                 it.stall.ending().isResponse()
-                                        && it.stall.longest().from() >= it.loss.period.from())
+                                        && it.stall.longestAttempt().from()
+                                                >= it.loss.period.from())
                 && waits.stream()
                         .noneMatch(it ->
                                 !it.stall.ending().isResponse()
-                                        && (it.stall.waited() >= ClientStall.NOTICEABLE
-                                                || it.stall.failed().size() > 1));
+                                        && (it.stall.waitedNanos()
+                                                        >= ClientStall.MIN_FINAL_WAIT_NANOS
+                                                || it.stall.failedAttempts().size() > 1));
     }
 
     private Stream<Wait> waits(CallSeries series, Loss loss) {
@@ -171,14 +173,14 @@ final class FailoverCheck {
         return hasWorked
                 ? ClientStall.in(
                                 series,
-                                loss.period.without(series.held()),
+                                loss.period.without(series.lockHeldPeriods()),
                                 bound.within().toNanos() / 3)
                         .stream()
                         .map(it -> new Wait(loss, it))
                 : Stream.empty();
     }
 
-    private Judgement violated(Wait wait) {
+    private Judgement violationResult(Wait wait) {
         var stall = wait.stall;
         return new Judgement(
                         CheckKind.FAILOVER.id(),
@@ -191,21 +193,21 @@ final class FailoverCheck {
                                                 stall.series().noun(),
                                                 new SimTime(stall.span().from()),
                                                 new SimTime(stall.span().to()),
-                                                String.join(", ", wait.loss.down),
-                                                wait.loss.down.size() == 1 ? "was" : "were",
+                                                String.join(", ", wait.loss.downReplicas),
+                                                wait.loss.downReplicas.size() == 1 ? "was" : "were",
                                                 Quantity.time(bound.within().toNanos()))),
                         OptionalInt.of(
                                 stall.lastFailure()
                                         .flatMap(it -> it.call().end())
-                                        .orElse(stall.longest().call().begin())))
+                                        .orElse(stall.longestAttempt().call().begin())))
                 .about(List.of(stall.series().client()));
     }
 
     private List<Loss> losses() {
         var states = new TreeMap<Long, Optional<Set<String>>>();
-        for (long time : history.changes()) {
-            var state = tolerable(time);
-            if (states.isEmpty() || !continues(states.lastEntry().getValue(), state)) {
+        for (long time : history.changeTimes()) {
+            var state = tolerableDownHosts(time);
+            if (states.isEmpty() || !continuesPeriod(states.lastEntry().getValue(), state)) {
                 states.put(time, state);
             }
         }
@@ -227,7 +229,8 @@ final class FailoverCheck {
     }
 
     /// A period goes on while some of its replicas return.
-    private static boolean continues(Optional<Set<String>> period, Optional<Set<String>> next) {
+    private static boolean continuesPeriod(
+            Optional<Set<String>> period, Optional<Set<String>> next) {
         return period.equals(next)
                 || period.isPresent()
                         && next.filter(it -> !it.isEmpty() && period.get().containsAll(it))
@@ -235,17 +238,19 @@ final class FailoverCheck {
     }
 
     /// The hosts that are down or cut off; empty if the system need not survive its state.
-    private Optional<Set<String>> tolerable(long time) {
+    private Optional<Set<String>> tolerableDownHosts(long time) {
         var hosts = history.hosts();
         var down = new TreeSet<String>();
         hosts.hosts().stream()
                 .filter(it -> !hosts.isUp(it, time) && !isAbsent(it, time))
                 .forEach(down::add);
-        history.cutAt(time)
-                .ifPresent(cut -> cut.closed().forEach(way -> down.addAll(cutOff(cut, way))));
+        history.networkPartitionAt(time)
+                .ifPresent(
+                        cut -> cut.closed().forEach(way -> down.addAll(cutOffReplicas(cut, way))));
         boolean isTolerable =
                 hosts.faults().stream()
-                                .allMatch(it -> !it.isActive(time) || OUTAGES.contains(it.kind()))
+                                .allMatch(it ->
+                                        !it.isActive(time) || OUTAGE_FAULTS.contains(it.kind()))
                         && down.stream().allMatch(this::isReplica)
                         && groups.stream()
                                 .allMatch(it ->
@@ -265,7 +270,7 @@ final class FailoverCheck {
     }
 
     /// The side of a cut link that counts as down: the smaller one that has only replicas.
-    private List<String> cutOff(NetworkPartitionState cut, NetworkPartitionState.Way way) {
+    private List<String> cutOffReplicas(NetworkPartitionState cut, NetworkPartitionState.Way way) {
         return Stream.of(Math.min(way.from(), way.to()), Math.max(way.from(), way.to()))
                 .map(side ->
                         cut.sides().get(side).stream()

@@ -28,30 +28,30 @@ import java.util.Optional;
 /// @param scenario the scenario with its random faults generated
 public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
 
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     @Override
     public String name(int number, List<NodeId> nodes) {
         var fault = scenario.faults().get(number).fault();
-        var places = places(fault);
+        var places = failureDomainNames(fault);
         if (!places.isEmpty()) {
-            return NameRanges.of(places, MOST_NAMES);
+            return NameRanges.abbreviate(places, MAX_NAMES);
         }
         var selector = selector(fault).orElse(Selector.NOBODY);
         var domain = domain(selector);
         if (domain.isPresent() && !nodes.isEmpty()) {
-            return NameRanges.of(
+            return NameRanges.abbreviate(
                     nodes.stream()
                             .map(node -> scenario.topology().location(node).in(domain.get()))
                             .distinct()
                             .toList(),
-                    MOST_NAMES);
+                    MAX_NAMES);
         }
         // The node of the coordinator hosts no shard.
         var names =
                 (nodes.isEmpty() ? selector.nodes() : nodes)
                         .stream().map(NodeId::toString).toList();
-        var ranges = NameRanges.of(names, MOST_NAMES);
+        var ranges = NameRanges.abbreviate(names, MAX_NAMES);
         var hit = ranges.endsWith("…") ? names.size() + " nodes" : ranges;
         return selector.role()
                 .map(FaultTargets::name)
@@ -63,7 +63,7 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
         return role instanceof Role known ? Kind.name(known) : role.toString();
     }
 
-    private static List<String> places(Fault fault) {
+    private static List<String> failureDomainNames(Fault fault) {
         return switch (fault) {
             case ZoneOutage it -> it.zones();
             case ZoneSplit it -> it.zones();

@@ -24,25 +24,25 @@ import java.util.Set;
 /// The input of every [Check]: a finished run's scenario and simulation output, with the analyses
 /// of its trace.
 ///
-/// @param settling how much longer than planned the run waited for missing writes
+/// @param extraSettlingTime how much longer than planned the run waited for missing writes
 /// @param omittedFaults the positions of the faults that were left out
 /// @param history the run, prepared for diagnoses
-/// @param mandates the violations of invariants
+/// @param termInvariants the violations of invariants
 /// @param findings the results of the diagnoses
 /// @param clients the history of client calls
-/// @param falseStart the first program that failed before any fault, unless that is expected
+/// @param startupFailure the first program that failed before any fault, unless that is expected
 /// @param progress empty if the progress of clients is not checked
 public record FinishedRun(
         Scenario scenario,
-        Duration settling,
+        Duration extraSettlingTime,
         Set<Integer> omittedFaults,
         SimulationOutput output,
         History history,
-        TermInvariants mandates,
+        TermInvariants termInvariants,
         List<Finding> findings,
         Map<String, Measurement> measurements,
         ClientHistory clients,
-        Optional<StartupFailure> falseStart,
+        Optional<StartupFailure> startupFailure,
         Optional<ClientProgressCheck> progress) {
 
     Trace trace() {
@@ -70,13 +70,13 @@ public record FinishedRun(
     List<Judgement> assertions() {
         return scenario.system() instanceof Programs programs
                 ? PreparedPrograms.of(programs.code()).assertions().judge(trace()).stream()
-                        .map(this::withLimit)
+                        .map(this::withJavaOnlyCaveat)
                         .toList()
                 : List.of();
     }
 
     /// Only Java code is searched for the assertions that are never reached.
-    private Judgement withLimit(Judgement result) {
+    private Judgement withJavaOnlyCaveat(Judgement result) {
         return result.is(CheckKind.OTHER_ASSERTIONS)
                         && Observability.of(this).orElseThrow().hasCommands()
                 ? result.withFinding(

@@ -21,17 +21,17 @@ final class GoalCheck implements Check {
     @Override
     public List<Judgement> judge(FinishedRun run) {
         return run.expect().eventually().stream()
-                .map(goal -> withLimit(judge(goal, run), run))
+                .map(goal -> withJavaOnlyCaveat(judge(goal, run), run))
                 .toList();
     }
 
     /// A program that hangs is not up, but only the threads of Java programs are examined.
-    private static Judgement withLimit(Judgement result, FinishedRun run) {
+    private static Judgement withJavaOnlyCaveat(Judgement result, FinishedRun run) {
         return Observability.of(run)
                 .filter(_ ->
                         result.answer() == Answer.HELD
                                 && result.check().key().equals(new ProgramsUp().name()))
-                .flatMap(Observability::withoutThreads)
+                .flatMap(Observability::hostsWithoutThreadChecks)
                 .map(hosts ->
                         result.withFinding(
                                 result.finding() + "; a hang is not detected in " + hosts))
@@ -56,8 +56,8 @@ final class GoalCheck implements Check {
             reasons.add(known.sum());
         }
         var late = LateFault.in(run);
-        late.map(LateFault::sentence).ifPresent(reasons::add);
-        var from = late.map(LateFault::healed).orElse(phases.quiet());
+        late.map(LateFault::description).ifPresent(reasons::add);
+        var from = late.map(LateFault::healedAt).orElse(phases.quiet());
         var due = from.plus(expected.within().limit().orElse(known.bound()));
         if (phases.verifies() && phases.verify().isBefore(due)) {
             due = phases.verify();

@@ -55,7 +55,7 @@ enum HostKind {
     private static final Set<HostKind> NONE = EnumSet.noneOf(HostKind.class);
 
     /// The events that the simulator records for any host, besides those of sockets and files.
-    private static final Set<Class<?>> OF_ANY_HOST =
+    private static final Set<Class<?>> EVENTS_OF_ANY_HOST =
             Set.of(
                     ProgramStarted.class,
                     ProgramExited.class,
@@ -85,8 +85,8 @@ enum HostKind {
 
     /// The kinds of host on which an event is recorded if it happens. It is empty for the events of
     /// models.
-    static Set<HostKind> recording(Class<?> event) {
-        if (OF_ANY_HOST.contains(event)
+    static Set<HostKind> kindsThatRecord(Class<?> event) {
+        if (EVENTS_OF_ANY_HOST.contains(event)
                 || SocketObserved.class.isAssignableFrom(event)
                 || SystemCallObserved.class.isAssignableFrom(event)) {
             return ALL;

@@ -23,19 +23,19 @@ record InconclusiveRules(FinishedRun run) {
     /// Returns the adjusted results, with added results that give the reasons.
     List<Judgement> apply(List<Judgement> checked) {
         var results = new ArrayList<>(checked);
-        run.falseStart().ifPresent(start -> afterFalseStart(start, results));
-        results.replaceAll(this::afterPartialList);
+        run.startupFailure().ifPresent(start -> adjustForStartupFailure(start, results));
+        results.replaceAll(this::adjustForPartialList);
         if (!run.isComplete()) {
-            afterEarlyEnd(results);
+            adjustForEarlyEnd(results);
         }
         Limitation.of(run.trace(), run.output().refusal(), run.end(), results)
-                .ifPresent(limitation -> afterLimitation(limitation, results));
+                .ifPresent(limitation -> adjustForLimitation(limitation, results));
         return results;
     }
 
     /// An expected event may be missing only because its program exited. Observed violations stand.
     /// `programs-up` ignores a program that was down before the first fault.
-    private void afterFalseStart(StartupFailure start, List<Judgement> results) {
+    private void adjustForStartupFailure(StartupFailure start, List<Judgement> results) {
         var settled = settledObservations();
         results.replaceAll(it ->
                 it.answer() == Answer.VIOLATED
@@ -49,23 +49,23 @@ record InconclusiveRules(FinishedRun run) {
     }
 
     /// A list that looks like one page proves no loss, unless a fault explains its length.
-    private Judgement afterPartialList(Judgement result) {
+    private Judgement adjustForPartialList(Judgement result) {
         return result.anomaly()
                 .filter(_ -> result.answer() == Answer.VIOLATED)
-                .flatMap(it -> PartialList.behind(it, run))
+                .flatMap(it -> PartialList.findForAnomaly(it, run))
                 .filter(list -> !list.mayBeLoss() && !list.hasDuplicates())
                 .map(list ->
                         new Judgement(
                                 result.check(),
                                 Concern.COMPLETION,
                                 Answer.INCONCLUSIVE,
-                                result.finding() + "; but " + list.sentence(),
+                                result.finding() + "; but " + list.description(),
                                 result.witness()))
                 .orElse(result);
     }
 
     /// An observed violation stands, but whatever was not observed might still have come.
-    private void afterEarlyEnd(List<Judgement> results) {
+    private void adjustForEarlyEnd(List<Judgement> results) {
         var settled = settledObservations();
         run.output().failed().forEach(threshold -> settled.add(CheckKind.THRESHOLD.of(threshold)));
         results.replaceAll(it ->
@@ -74,7 +74,7 @@ record InconclusiveRules(FinishedRun run) {
                         : it.inconclusive(
                                 "still undecided at %s: %s".formatted(run.end(), it.finding())));
         var end = new EarlyEnd(run);
-        results.add(end.isExhausted() ? 0 : results.size(), end.judgement());
+        results.add(end.hitResourceLimit() ? 0 : results.size(), end.judgement());
     }
 
     private static boolean isFinal(Judgement result) {
@@ -88,7 +88,7 @@ record InconclusiveRules(FinishedRun run) {
 
     /// From a limitation on, the program did not behave as on a real host. Only earlier violations
     /// stand. The limitation leads the summary, and names the first violation that it excuses.
-    private static void afterLimitation(Limitation limitation, List<Judgement> results) {
+    private static void adjustForLimitation(Limitation limitation, List<Judgement> results) {
         results.removeIf(it -> it.check().equals(limitation.result().check()));
         var leading = limitation.result();
         var excused =
@@ -110,7 +110,7 @@ record InconclusiveRules(FinishedRun run) {
 
     /// The expected observations whose results could not change after the last valid instant.
     private Set<CheckId> settledObservations() {
-        var tested = run.falseStart().map(start -> start.exit().time()).orElse(run.end());
+        var tested = run.startupFailure().map(start -> start.exit().time()).orElse(run.end());
         return run.expect().judge(run.trace(), run.scenario().phases()).stream()
                 .filter(it -> it.isSettled(tested))
                 .map(it -> CheckKind.OBSERVATION.of(it.expected()))

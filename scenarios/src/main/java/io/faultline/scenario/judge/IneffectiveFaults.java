@@ -23,17 +23,17 @@ import java.util.stream.IntStream;
 
 /// Explains why planned faults of a complete run did not take effect.
 ///
-/// @param without the positions of the faults that were left out
-public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace trace) {
+/// @param omittedFaults the positions of the faults that were left out
+public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, Trace trace) {
 
-    private static final int EXPLAINED = 3;
+    private static final int MAX_EXPLAINED_FAULTS = 3;
 
     /// The reasons for the first few, each after a semicolon; empty if all took effect.
     public String reasons() {
-        var explained = new HashSet<>(without);
+        var explained = new HashSet<>(omittedFaults);
         trace.all(FaultTookEffect.class).forEach(it -> explained.add(it.fault()));
         // Many random faults of a model hit nodes that are already down; that needs no explanation.
-        boolean isEachMeant = scenario.system().isBlackBox() || explained.equals(without);
+        boolean isEachMeant = scenario.system().isBlackBox() || explained.equals(omittedFaults);
         trace.all(FaultSkipped.class).forEach(it -> explained.add(it.fault()));
         var injected = new HashMap<Integer, Trace.Entry>(); // looked up, never iterated
         for (var entry : trace.only(FaultInjected.class)) {
@@ -45,7 +45,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
                         isEachMeant
                                 || scenario.faults().get(i).schedule() instanceof After
                                         && !injected.containsKey(i))
-                .limit(EXPLAINED)
+                .limit(MAX_EXPLAINED_FAULTS)
                 .mapToObj(i -> reason(i, Optional.ofNullable(injected.get(i))))
                 .collect(Collectors.joining());
     }
@@ -56,11 +56,11 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
                 .formatted(
                         position,
                         Kind.name(planned.fault()),
-                        injected.map(it -> changedNothing(position, it))
-                                .orElseGet(() -> "never fired: " + neverFired(planned)));
+                        injected.map(it -> explainNoEffect(position, it))
+                                .orElseGet(() -> "never fired: " + explainNeverFired(planned)));
     }
 
-    private String changedNothing(int position, Trace.Entry entry) {
+    private String explainNoEffect(int position, Trace.Entry entry) {
         return Annotation.in(trace, PreventedFault.class).stream()
                 .filter(it -> it.value().fault() == position)
                 .findFirst()
@@ -70,7 +70,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
                                 .formatted(entry.time()));
     }
 
-    private String neverFired(PlannedFault planned) {
+    private String explainNeverFired(PlannedFault planned) {
         var phases = scenario.phases();
         var from = phases.at(planned.within().map(Span::from).orElse(Duration.ZERO));
         var to =

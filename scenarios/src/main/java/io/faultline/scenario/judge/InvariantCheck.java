@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class InvariantCheck implements Check {
 
     /// The invariants that must be watched while the trace is read.
-    public static List<Invariant> watched(Expectations expect) {
+    public static List<Invariant> invariantsToWatch(Expectations expect) {
         var named =
                 Stream.of(expect.always(), expect.breaks(), expect.tolerates())
                         .flatMap(List::stream)
@@ -30,7 +30,7 @@ public final class InvariantCheck implements Check {
         return Stream.concat(
                         Invariant.all().stream()
                                 .filter(it -> it.isImplied() || named.contains(it.key())),
-                        custom(named))
+                        customInvariants(named))
                 .toList();
     }
 
@@ -41,7 +41,7 @@ public final class InvariantCheck implements Check {
                         && (invariant.isLaw() || expect.promises() == Promised.ALL);
     }
 
-    private static Stream<OwnInvariant> custom(Collection<String> names) {
+    private static Stream<OwnInvariant> customInvariants(Collection<String> names) {
         return names.stream().filter(Own::isMeant).map(name -> Own.named(OwnInvariant.class, name));
     }
 
@@ -49,7 +49,7 @@ public final class InvariantCheck implements Check {
     public List<Judgement> judge(FinishedRun run) {
         var results = new ArrayList<Judgement>();
         var expect = run.expect();
-        var mandates = run.mandates();
+        var mandates = run.termInvariants();
         int others = 0;
         for (var invariant : Invariant.all()) {
             var name = invariant.key();
@@ -58,16 +58,17 @@ public final class InvariantCheck implements Check {
             } else if (expect.tolerates().contains(name)) {
                 results.add(invariant.judgeTolerated(mandates));
             } else if (isRequired(invariant, expect)) {
-                if (expect.always().contains(name) || !mandates.hold(invariant)) {
+                if (expect.always().contains(name) || !mandates.holds(invariant)) {
                     results.add(invariant.judge(mandates));
                 } else {
                     others++;
                 }
             }
         }
-        custom(expect.always()).forEach(it -> results.add(it.judge(mandates)));
-        custom(expect.breaks()).forEach(it -> results.add(it.judgeBroken(mandates)));
-        custom(expect.tolerates()).forEach(it -> results.add(it.judgeTolerated(mandates)));
+        customInvariants(expect.always()).forEach(it -> results.add(it.judge(mandates)));
+        customInvariants(expect.breaks()).forEach(it -> results.add(it.judgeBroken(mandates)));
+        customInvariants(expect.tolerates())
+                .forEach(it -> results.add(it.judgeTolerated(mandates)));
         if (others > 0 && run.hasShards()) {
             var which = expect.promises() == Promised.ALL ? "other" : "built-in";
             results.add(

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// count from its healing instead of from the end of chaos.
 ///
 /// @param fault its position in the scenario
-record LateFault(int fault, SimTime healed) {
+record LateFault(int fault, SimTime healedAt) {
 
     static Optional<LateFault> in(FinishedRun run) {
         var chaosEnds = run.scenario().phases().parts().quiet();
@@ -22,7 +22,7 @@ record LateFault(int fault, SimTime healed) {
         return Optional.ofNullable(last);
     }
 
-    String sentence() {
-        return "fault %s lasted until %s, after the end of chaos".formatted(fault, healed);
+    String description() {
+        return "fault %s lasted until %s, after the end of chaos".formatted(fault, healedAt);
     }
 }

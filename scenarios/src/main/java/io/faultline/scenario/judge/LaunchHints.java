@@ -48,13 +48,13 @@ final class LaunchHints {
             MisplacedFiles.hint(programs, trace)
                     .ifPresent(hint -> add(judgements, notes, "files", hint));
         }
-        closedPackage(judgements, trace)
+        closedPackageHint(judgements, trace)
                 .ifPresent(hint -> add(judgements, notes, "JVM options", hint));
-        earlyClock(trace).ifPresent(hint -> add(judgements, notes, "start date", hint));
+        earlyClockHint(trace).ifPresent(hint -> add(judgements, notes, "start date", hint));
     }
 
     /// A certificate that was made for the scenario is usually newer than the default start date.
-    private static Optional<String> earlyClock(Trace trace) {
+    private static Optional<String> earlyClockHint(Trace trace) {
         for (var entry : trace.only(Printed.class, UncaughtException.class)) {
             var text =
                     switch (entry.what()) {
@@ -84,7 +84,7 @@ final class LaunchHints {
 
     /// Libraries probe for access and log the refusal, so printed lines count only for a program
     /// that failed to start.
-    private static Optional<String> closedPackage(List<Judgement> judgements, Trace trace) {
+    private static Optional<String> closedPackageHint(List<Judgement> judgements, Trace trace) {
         var failed =
                 judgements.stream()
                         .filter(it -> it.is(CheckKind.STARTUP))

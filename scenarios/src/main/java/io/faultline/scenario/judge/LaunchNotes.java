@@ -32,7 +32,11 @@ public record LaunchNotes(Programs programs, Trace trace) {
         var notes = new ArrayList<Note>();
         var ignored =
                 programs.code().stream()
-                        .flatMap(it -> programs.launch(it.name()).ignored(it::places).stream())
+                        .flatMap(it ->
+                                programs
+                                        .launch(it.name())
+                                        .ignoredOptions(it::classPathEntries)
+                                        .stream())
                         .toList();
         if (!ignored.isEmpty()) {
             notes.add(
@@ -42,14 +46,14 @@ public record LaunchNotes(Programs programs, Trace trace) {
         }
         var commands =
                 programs.programs().keySet().stream()
-                        .filter(it -> programs.whole(it).isCommand())
+                        .filter(it -> programs.resolvedSettings(it).isCommand())
                         .toList();
         if (programs.preemptEvery().isPresent() && !commands.isEmpty()) {
             notes.add(
                     new Note(
                             "preemptEvery",
                             "without effect on %s: the threads of a command switch only at system calls"
-                                    .formatted(Observability.listed(commands))));
+                                    .formatted(Observability.formatHostList(commands))));
         }
         var redirected =
                 commands.stream()
@@ -57,25 +61,27 @@ public record LaunchNotes(Programs programs, Trace trace) {
                                 Stream.of(
                                                 Platform.SDK_VARIABLE,
                                                 CommandProgram.SDK_DIRECTORY_VARIABLE)
-                                        .anyMatch(programs.whole(it).environment()::containsKey))
+                                        .anyMatch(
+                                                programs.resolvedSettings(it).environment()
+                                                        ::containsKey))
                         .toList();
         if (!redirected.isEmpty()) {
             notes.add(
                     new Note(
                             "assertions",
                             "the environment of %s redirects the output of the Antithesis SDK, which is then not checked"
-                                    .formatted(Observability.listed(redirected))));
+                                    .formatted(Observability.formatHostList(redirected))));
         }
         if (trace.has(AgentStarted.class)) {
             notes.add(new Note("Java agents", AGENT_LIMITS));
         }
         if (trace.has(SubprocessExited.class) || trace.has(SubprocessNotFound.class)) {
-            notes.add(new Note("subprocesses", subprocesses()));
+            notes.add(new Note("subprocesses", describeSubprocesses()));
         }
         return notes;
     }
 
-    private String subprocesses() {
+    private String describeSubprocesses() {
         var missing = new LinkedHashSet<String>();
         var simulated = new LinkedHashSet<String>();
         trace.all(SubprocessNotFound.class).forEach(it -> missing.add(it.command()));
@@ -84,15 +90,15 @@ public record LaunchNotes(Programs programs, Trace trace) {
         if (!missing.isEmpty()) {
             parts.add(
                     "not found: %s (the program's setting 'commands' can give a result)"
-                            .formatted(listed(missing)));
+                            .formatted(formatCommands(missing)));
         }
         if (!simulated.isEmpty()) {
-            parts.add("simulated: " + listed(simulated));
+            parts.add("simulated: " + formatCommands(simulated));
         }
         return String.join("; ", parts);
     }
 
-    private static String listed(Set<String> commands) {
+    private static String formatCommands(Set<String> commands) {
         int more = commands.size() - MAX_COMMANDS;
         return commands.stream()
                 .limit(MAX_COMMANDS)

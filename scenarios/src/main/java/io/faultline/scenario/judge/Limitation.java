@@ -30,19 +30,21 @@ record Limitation(Judgement result, SimTime time) {
             Trace trace, Optional<String> refusal, SimTime end, List<Judgement> judgements) {
         return Stream.of(
                         SubstituteChecks.firstRefusal(trace),
-                        needed(trace, judgements),
-                        refusal.map(why -> new Limitation(check(why, OptionalInt.empty()), end)))
+                        findUnsupportedFeature(trace, judgements),
+                        refusal.map(why ->
+                                new Limitation(inconclusiveResult(why, OptionalInt.empty()), end)))
                 .flatMap(Optional::stream)
-                .min(Comparator.comparingInt(Limitation::index));
+                .min(Comparator.comparingInt(Limitation::traceIndex));
     }
 
-    private static Optional<Limitation> needed(Trace trace, List<Judgement> judgements) {
+    private static Optional<Limitation> findUnsupportedFeature(
+            Trace trace, List<Judgement> judgements) {
         boolean isFatal = trace.all(UnsupportedFeature.class).anyMatch(UnsupportedFeature::fatal);
         for (var entry : trace.only(UnsupportedFeature.class)) {
             var feature = (UnsupportedFeature) entry.what();
             var found =
                     new Limitation(
-                            check(
+                            inconclusiveResult(
                                             entry.actor() + " " + feature.reason(),
                                             OptionalInt.of(entry.index()))
                                     .about(List.of(entry.actor())),
@@ -54,7 +56,7 @@ record Limitation(Judgement result, SimTime time) {
         return Optional.empty();
     }
 
-    private static Judgement check(String finding, OptionalInt witness) {
+    private static Judgement inconclusiveResult(String finding, OptionalInt witness) {
         return new Judgement(
                 CheckKind.SUPPORTED_FEATURES.id(),
                 Concern.COMPLETION,
@@ -63,13 +65,13 @@ record Limitation(Judgement result, SimTime time) {
                 witness);
     }
 
-    private int index() {
+    private int traceIndex() {
         return result.witness().orElse(Integer.MAX_VALUE);
     }
 
     /// Whether a check failed at this point or later.
     boolean mayExplain(Judgement judgement) {
         return judgement.answer() != Answer.HELD
-                && judgement.witness().orElse(Integer.MAX_VALUE) >= index();
+                && judgement.witness().orElse(Integer.MAX_VALUE) >= traceIndex();
     }
 }

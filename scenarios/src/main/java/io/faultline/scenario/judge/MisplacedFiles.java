@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class MisplacedFiles {
 
     /// How the C library, Go, Node.js and common applications report a missing file.
-    private static final Pattern MISSING =
+    private static final Pattern MISSING_FILE_MESSAGE =
             Pattern.compile("(?i)no such file|ENOENT|does(n't| not) exist|file not found");
 
     private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w./-])(/[\\w.@+-]*\\w)+");
@@ -29,7 +29,7 @@ final class MisplacedFiles {
     static Optional<String> hint(Programs programs, Trace trace) {
         var files = new HashMap<String, ProgramFiles>(); // looked up, never iterated
         for (var host : programs.hosts()) {
-            var settings = programs.whole(host);
+            var settings = programs.resolvedSettings(host);
             if (settings.command().isPresent() && settings.image().isEmpty()) {
                 settings.files().ifPresent(it -> files.put(host, it));
             }
@@ -40,7 +40,7 @@ final class MisplacedFiles {
         for (var entry : trace.only(Printed.class)) {
             var line = ((Printed) entry.what()).line();
             var given = files.get(entry.actor());
-            if (given != null && MISSING.matcher(line).find()) {
+            if (given != null && MISSING_FILE_MESSAGE.matcher(line).find()) {
                 var missed =
                         ABSOLUTE_PATH
                                 .matcher(line)
@@ -51,7 +51,8 @@ final class MisplacedFiles {
                 if (missed.isPresent()) {
                     return missed.map(it ->
                             "%1$s misses %2$s, which its 'files' put at %3$s%2$s; list it there under the absolute name %2$s"
-                                    .formatted(entry.actor(), it, CommandProgram.DIRECTORY));
+                                    .formatted(
+                                            entry.actor(), it, CommandProgram.WORKING_DIRECTORY));
                 }
             }
         }

@@ -50,24 +50,27 @@ final class MissingWrites {
             return result;
         }
         if (result.answer() == Answer.HELD) {
-            return late().map(it -> result.withFinding(result.finding() + "; " + it))
+            return describeLateWrites()
+                    .map(it -> result.withFinding(result.finding() + "; " + it))
                     .orElse(result);
         }
-        return behind(result).map(lacking -> ofLoss(result, lacking)).orElse(result);
+        return incompleteReadsFor(result)
+                .map(lacking -> refineLoss(result, lacking))
+                .orElse(result);
     }
 
     /// Names the setting that gives writes more time, unless the loss is certain or the run has
     /// waited.
     Optional<Note> remedy(List<Judgement> results) {
         return results.stream()
-                .filter(it -> CHECKS.contains(it.check()) && !isDeferred())
-                .flatMap(it -> behind(it).stream())
+                .filter(it -> CHECKS.contains(it.check()) && !hasDeferredWrites())
+                .flatMap(it -> incompleteReadsFor(it).stream())
                 .filter(it -> !it.hasLostStoredWrite() && isOverHttp(it))
                 .findFirst()
                 .map(it ->
                         new Note(
                                 "final read",
-                                (hasNothingSinceFaults(it)
+                                (lacksAllWritesSinceFaults(it)
                                                 ? "no write since the last fault has arrived, so"
                                                         + " they are lost, or a worker is stuck"
                                                 : "the missing writes count as lost")
@@ -76,12 +79,12 @@ final class MissingWrites {
     }
 
     /// Whether the service is known to store writes after it has acknowledged them.
-    private boolean isDeferred() {
-        return !run.settling().isZero() || run.clients().requests().defersWrites();
+    private boolean hasDeferredWrites() {
+        return !run.extraSettlingTime().isZero() || run.clients().requests().defersWrites();
     }
 
     /// The reads whose last list lacks the writes that a violation is about.
-    private Optional<FinalReads> behind(Judgement result) {
+    private Optional<FinalReads> incompleteReadsFor(Judgement result) {
         return result.anomaly()
                 .filter(_ -> result.answer() == Answer.VIOLATED)
                 .flatMap(anomaly ->
@@ -92,17 +95,17 @@ final class MissingWrites {
                                                 .end()
                                                 .equals(Optional.of(anomaly.entry())))
                                 .filter(it ->
-                                        it.missing().stream()
+                                        it.missingWrites().stream()
                                                 .anyMatch(write ->
                                                         anomaly.calls().contains(write.begin())))
                                 .findFirst());
     }
 
-    private Judgement ofLoss(Judgement result, FinalReads lacking) {
+    private Judgement refineLoss(Judgement result, FinalReads lacking) {
         if (lacking.hasLostStoredWrite()) {
-            return result.withFinding(result.finding() + cap(lacking));
+            return result.withFinding(result.finding() + cappedListHint(lacking));
         }
-        if (reads.stream().allMatch(it -> it.missing().isEmpty() || isStillArriving(it))
+        if (reads.stream().allMatch(it -> it.missingWrites().isEmpty() || isStillArriving(it))
                 && !hasDuplicates(result)) {
             return new Judgement(
                     result.check(),
@@ -114,7 +117,7 @@ final class MissingWrites {
                     result.witness());
         }
         var waited = Quantity.time(run.scenario().phases().verify().toNanos());
-        if (isDeferred() && hasNothingSinceFaults(lacking)) {
+        if (hasDeferredWrites() && lacksAllWritesSinceFaults(lacking)) {
             return result.withFinding(
                     result.finding()
                             + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
@@ -122,15 +125,15 @@ final class MissingWrites {
         }
         return result.withFinding(
                 result.finding()
-                        + cap(lacking)
-                        + (!isDeferred()
+                        + cappedListHint(lacking)
+                        + (!hasDeferredWrites()
                                 ? ""
                                 : "; lost: still absent after %s of final reads (clients.settleWithin extends them)"
                                         .formatted(waited)));
     }
 
-    private Optional<String> late() {
-        var arrivals = reads.stream().flatMap(it -> it.arrivals().stream()).toList();
+    private Optional<String> describeLateWrites() {
+        var arrivals = reads.stream().flatMap(it -> it.lateArrivals().stream()).toList();
         return arrivals.stream()
                 .map(it -> end(it.list()).since(end(it.write())))
                 .max(Comparator.naturalOrder())
@@ -152,7 +155,7 @@ final class MissingWrites {
                 (end(lacking.lists().getFirst()).nanos() + end(lacking.lists().getLast()).nanos())
                         / 2;
         return !lacking.hasLostStoredWrite()
-                && lacking.arrivals().stream().anyMatch(it -> end(it.list()).nanos() > middle);
+                && lacking.lateArrivals().stream().anyMatch(it -> end(it.list()).nanos() > middle);
     }
 
     private boolean hasDuplicates(Judgement result) {
@@ -161,7 +164,7 @@ final class MissingWrites {
     }
 
     /// Whether all writes are missing that were made after the last fault, and there are some.
-    private boolean hasNothingSinceFaults(FinalReads lacking) {
+    private boolean lacksAllWritesSinceFaults(FinalReads lacking) {
         int lastFault = -1;
         for (var entry : run.trace().only(FaultInjected.class, FaultHealed.class)) {
             lastFault = entry.index();
@@ -174,11 +177,13 @@ final class MissingWrites {
                                         && it.end().orElseThrow()
                                                 < lacking.lists().getLast().begin())
                         .toList();
-        return since >= 0 && !later.isEmpty() && Set.copyOf(lacking.missing()).containsAll(later);
+        return since >= 0
+                && !later.isEmpty()
+                && Set.copyOf(lacking.missingWrites()).containsAll(later);
     }
 
     /// Without a fault, an incomplete response is more likely than a loss.
-    private String cap(FinalReads lacking) {
+    private String cappedListHint(FinalReads lacking) {
         int size = lacking.lists().getLast().items().size();
         return !run.trace().has(FaultTookEffect.class) && isOverHttp(lacking) && size > 1
                 ? "; no fault took effect, so check whether the list is capped: it has %s ids"

@@ -30,7 +30,7 @@ import java.util.stream.StreamSupport;
 /// the [HostKind] of each host. A check that needs an event is inconclusive otherwise.
 final class Observability {
 
-    private static final int LISTED = 4;
+    private static final int MAX_LISTED_HOSTS = 4;
 
     private final Programs programs;
     private final Trace trace;
@@ -46,7 +46,8 @@ final class Observability {
         history = run.history();
         hasActors = !run.scenario().protocol().actors().isEmpty();
         Annotation.in(trace, Executables.class)
-                .forEach(it -> executables.merge(it.entry().actor(), it.value(), Executables::and));
+                .forEach(it ->
+                        executables.merge(it.entry().actor(), it.value(), Executables::merge));
     }
 
     /// Empty for a model, whose actors record everything that they do.
@@ -59,35 +60,38 @@ final class Observability {
     /// Why an event may have happened without being recorded, with a remedy; empty if it cannot.
     ///
     /// @param host the only host that matters; empty for all
-    Optional<String> gap(Class<?> event, Optional<String> host) {
-        if (HostKind.recording(event).isEmpty()) {
+    Optional<String> explainRecordingGap(Class<?> event, Optional<String> host) {
+        if (HostKind.kindsThatRecord(event).isEmpty()) {
             return Optional.of("%s is not recorded for programs".formatted(Kind.name(event)))
                     .filter(_ -> !hasActors);
         }
-        var blind = blindHosts(event, host);
+        var blind = hostsNotRecording(event, host);
         if (!blind.isEmpty()) {
             return Optional.of(
-                    isOfJavaOnly(event)
+                    isJavaOnlyEvent(event)
                             ? "%s is detected only in Java programs, so not in %s"
-                                    .formatted(Kind.name(event), listed(blind))
+                                    .formatted(Kind.name(event), formatHostList(blind))
                             : "%s is detected only in Java, Node.js, Python and Go, so not in %s; unplanned-exit applies to any program"
-                                    .formatted(Kind.name(event), described(blind)));
+                                    .formatted(Kind.name(event), describeHosts(blind)));
         }
-        return event == AssertionFailed.class ? assertionGap(relevant(host)) : Optional.empty();
+        return event == AssertionFailed.class
+                ? assertionGap(relevantHosts(host))
+                : Optional.empty();
     }
 
     /// The checks of `never: [anything]` that did not cover every host.
-    List<String> notLookedFor() {
+    List<String> incompleteChecks() {
         var parts = new ArrayList<String>();
-        var exceptions = blindHosts(UncaughtException.class, Optional.empty());
+        var exceptions = hostsNotRecording(UncaughtException.class, Optional.empty());
         if (!exceptions.isEmpty()) {
-            parts.add("exceptions and failed assertions in " + described(exceptions));
+            parts.add("exceptions and failed assertions in " + describeHosts(exceptions));
         }
-        var disabled = withoutAssertions(relevant(Optional.empty()));
+        var disabled = hostsWithoutAssertions(relevantHosts(Optional.empty()));
         if (!disabled.isEmpty()) {
-            parts.add("the disabled assert statements of " + listed(disabled));
+            parts.add("the disabled assert statements of " + formatHostList(disabled));
         }
-        withoutThreads().ifPresent(hosts -> parts.add("deadlocks and stuck threads in " + hosts));
+        hostsWithoutThreadChecks()
+                .ifPresent(hosts -> parts.add("deadlocks and stuck threads in " + hosts));
         Diagnosis.all().stream()
                 .filter(it -> it.appliesToPrograms() && !it.wasChecked(history))
                 .map(Diagnosis::name)
@@ -98,31 +102,32 @@ final class Observability {
     }
 
     /// The hosts whose deadlocks and hangs are not detected, if there are any.
-    Optional<String> withoutThreads() {
-        return Optional.of(blindHosts(ThreadDeadlock.class, Optional.empty()))
+    Optional<String> hostsWithoutThreadChecks() {
+        return Optional.of(hostsNotRecording(ThreadDeadlock.class, Optional.empty()))
                 .filter(it -> !it.isEmpty())
-                .map(Observability::listed);
+                .map(Observability::formatHostList);
     }
 
     /// Whether a host runs a command, whose code is not searched for SDK assertions.
     boolean hasCommands() {
         return programs.hosts().stream()
                 .anyMatch(it ->
-                        programs.whole(it).isCommand() && !kinds(it).contains(HostKind.SERVER));
+                        programs.resolvedSettings(it).isCommand()
+                                && !kinds(it).contains(HostKind.SERVER));
     }
 
-    private static boolean isOfJavaOnly(Class<?> event) {
-        return HostKind.recording(event).equals(Set.of(HostKind.JAVA));
+    private static boolean isJavaOnlyEvent(Class<?> event) {
+        return HostKind.kindsThatRecord(event).equals(Set.of(HostKind.JAVA));
     }
 
-    private List<String> blindHosts(Class<?> event, Optional<String> host) {
-        return relevant(host).stream()
-                .filter(it -> !HostKind.recording(event).containsAll(kinds(it)))
+    private List<String> hostsNotRecording(Class<?> event, Optional<String> host) {
+        return relevantHosts(host).stream()
+                .filter(it -> !HostKind.kindsThatRecord(event).containsAll(kinds(it)))
                 .toList();
     }
 
     /// Expectations concern the user's own programs, unless there are only servers.
-    private List<String> relevant(Optional<String> host) {
+    private List<String> relevantHosts(Optional<String> host) {
         if (host.isPresent()) {
             return programs.hosts(host.get());
         }
@@ -135,8 +140,9 @@ final class Observability {
 
     /// A command may run processes of several kinds.
     private Set<HostKind> kinds(String host) {
-        var settings = programs.whole(host);
-        if (!settings.isCommand() || settings.image().flatMap(ImageSettings::server).isPresent()) {
+        var settings = programs.resolvedSettings(host);
+        if (!settings.isCommand()
+                || settings.image().flatMap(ImageSettings::impliedServiceKind).isPresent()) {
             return Set.of(settings.isNative() ? HostKind.SERVER : HostKind.JAVA);
         }
         var ran = executables.getOrDefault(host, Executables.NONE);
@@ -146,7 +152,7 @@ final class Observability {
     }
 
     private Optional<String> assertionGap(List<String> hosts) {
-        var disabled = withoutAssertions(hosts);
+        var disabled = hostsWithoutAssertions(hosts);
         var java =
                 hosts.stream()
                         .filter(it ->
@@ -163,7 +169,7 @@ final class Observability {
         if (!optimised.isEmpty()) {
             return Optional.of(
                     "assert statements are disabled in %s; remove -O and PYTHONOPTIMIZE"
-                            .formatted(listed(optimised)));
+                            .formatted(formatHostList(optimised)));
         }
         return StreamSupport.stream(trace.only(UncaughtException.class).spliterator(), false)
                 .filter(it -> hosts.contains(it.actor()) && kinds(it.actor()).contains(HostKind.GO))
@@ -177,14 +183,14 @@ final class Observability {
         return kinds(host).contains(HostKind.JAVA) && programs.service(host).isPresent();
     }
 
-    private List<String> withoutAssertions(List<String> hosts) {
+    private List<String> hostsWithoutAssertions(List<String> hosts) {
         return hosts.stream()
                 .filter(it -> programs.service(it).isEmpty())
                 .filter(it ->
                         kinds(it).contains(HostKind.JAVA)
                                 ? !programs.launch(it).options().assertions().enablesAny()
                                 : kinds(it).contains(HostKind.PYTHON)
-                                        && isOptimised(programs.whole(it)))
+                                        && isOptimised(programs.resolvedSettings(it)))
                 .toList();
     }
 
@@ -210,8 +216,8 @@ final class Observability {
     }
 
     /// Hosts, each with the executables that were not recognised.
-    private String described(List<String> hosts) {
-        return listed(
+    private String describeHosts(List<String> hosts) {
+        return formatHostList(
                 hosts.stream()
                         .map(host -> {
                             var names =
@@ -223,11 +229,12 @@ final class Observability {
                         .toList());
     }
 
-    static String listed(List<String> hosts) {
-        return hosts.size() <= LISTED
+    static String formatHostList(List<String> hosts) {
+        return hosts.size() <= MAX_LISTED_HOSTS
                 ? String.join(", ", hosts)
                 : "%s and %s more"
                         .formatted(
-                                String.join(", ", hosts.subList(0, LISTED)), hosts.size() - LISTED);
+                                String.join(", ", hosts.subList(0, MAX_LISTED_HOSTS)),
+                                hosts.size() - MAX_LISTED_HOSTS);
     }
 }

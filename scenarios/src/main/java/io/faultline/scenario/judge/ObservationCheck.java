@@ -26,7 +26,7 @@ final class ObservationCheck implements Check {
             var result = judgement(finding, concern(finding, run), run.trace());
             results.add(
                     observability
-                            .flatMap(it -> gap(finding, position, run.expect(), it))
+                            .flatMap(it -> explainRecordingGap(finding, position, run.expect(), it))
                             .map(gap ->
                                     new Judgement(
                                             result.check(),
@@ -41,19 +41,20 @@ final class ObservationCheck implements Check {
     /// Why a result that rests on the absence of events proves nothing.
     ///
     /// @param position among the entries of `observed`, which those of `order` follow
-    private static Optional<String> gap(
+    private static Optional<String> explainRecordingGap(
             Finding finding, int position, Expectations expect, Observability observability) {
         if (position < expect.observed().size()) {
             var expected = expect.observed().get(position);
             boolean restsOnAbsence =
                     finding.held() ? expected.count().isPresent() : finding.witness().isEmpty();
             return observability
-                    .gap(expected.pattern().meant(), expected.by())
+                    .explainRecordingGap(expected.pattern().meant(), expected.by())
                     .filter(_ -> restsOnAbsence);
         }
         return expect.order().get(position - expect.observed().size()).steps().stream()
                 .filter(_ -> !finding.held())
-                .flatMap(step -> observability.gap(step.meant(), Optional.empty()).stream())
+                .flatMap(step ->
+                        observability.explainRecordingGap(step.meant(), Optional.empty()).stream())
                 .findFirst();
     }
 

@@ -26,34 +26,36 @@ final class OccurrenceCheck implements Check {
         var results = new ArrayList<Judgement>();
         var forbidden = run.expect().never();
         if (forbidden.contains(Judge.ANYTHING)) {
-            results.addAll(anything(run));
+            results.addAll(checkNeverAnything(run));
         }
         for (var label : forbidden) {
             if (!label.equals(Judge.ANYTHING)) {
                 results.add(
                         Diagnosis.named(label)
                                 .map(kind -> kind.never(label, run.findings(), run.history()))
-                                .orElseGet(() -> never(Occurrence.named(label), run)));
+                                .orElseGet(() -> checkNever(Occurrence.named(label), run)));
             }
         }
         for (var label : run.expect().sometimes()) {
             results.add(
                     Diagnosis.named(label)
                             .map(kind -> kind.sometimes(label, run.findings()))
-                            .orElseGet(() -> sometimes(Occurrence.named(label), run)));
+                            .orElseGet(() -> checkSometimes(Occurrence.named(label), run)));
         }
         return results;
     }
 
     /// Every finding that the scenario does not accept is a violation.
-    private static List<Judgement> anything(FinishedRun run) {
+    private static List<Judgement> checkNeverAnything(FinishedRun run) {
         var all =
                 new UnexpectedFindings(run)
-                        .unnamed().stream().flatMap(it -> it.forbidden().stream()).toList();
+                        .findingsNotInScenario().stream()
+                                .flatMap(it -> it.resultIfForbidden().stream())
+                                .toList();
         // An outage is the symptom of whatever else was found, and that names the failure.
         var causes = all.stream().filter(it -> !it.check().equals(NO_OUTAGE)).toList();
         var found = causes.isEmpty() ? all : causes;
-        var suspected = suspected(run);
+        var suspected = checkSuspectedProblems(run);
         if (found.isEmpty() && !suspected.isEmpty()) {
             return suspected;
         }
@@ -68,14 +70,15 @@ final class OccurrenceCheck implements Check {
                                                 .map(it ->
                                                         "; not looked for: "
                                                                 + String.join(
-                                                                        "; ", it.notLookedFor()))
+                                                                        "; ",
+                                                                        it.incompleteChecks()))
                                                 .orElse("")))
                 : found;
     }
 
     /// A run of programs that may end in a collapse or a livelock has not shown that nothing is
     /// wrong.
-    private static List<Judgement> suspected(FinishedRun run) {
+    private static List<Judgement> checkSuspectedProblems(FinishedRun run) {
         return run.findings().stream()
                 .filter(it -> run.history().programs().isPresent() && !it.isCertain())
                 .filter(it ->
@@ -91,12 +94,14 @@ final class OccurrenceCheck implements Check {
 
     /// A reaction to a failure cannot occur in a run that ends before the failure is detected, so
     /// its absence proves nothing.
-    private static Judgement never(Occurrence occurrence, FinishedRun run) {
+    private static Judgement checkNever(Occurrence occurrence, FinishedRun run) {
         var scenario = run.scenario();
         if (occurrence.isOfPrograms()) {
             return ProgramFindings.of(occurrence, run)
-                    .map(ProgramFindings::never)
-                    .orElseGet(() -> ifObservable(occurrence.never(run.trace()), occurrence, run));
+                    .map(ProgramFindings::checkNever)
+                    .orElseGet(() ->
+                            downgradeIfUnobservable(
+                                    occurrence.never(run.trace()), occurrence, run));
         }
         var judgement = occurrence.never(run.trace());
         return judgement.answer() == Answer.HELD
@@ -108,17 +113,17 @@ final class OccurrenceCheck implements Check {
                 : judgement;
     }
 
-    private static Judgement sometimes(Occurrence occurrence, FinishedRun run) {
+    private static Judgement checkSometimes(Occurrence occurrence, FinishedRun run) {
         return ProgramFindings.of(occurrence, run)
-                .map(ProgramFindings::sometimes)
+                .map(ProgramFindings::checkSometimes)
                 .orElseGet(() -> occurrence.sometimes(run.trace()));
     }
 
-    private static Judgement ifObservable(
+    private static Judgement downgradeIfUnobservable(
             Judgement absence, Occurrence occurrence, FinishedRun run) {
         return Observability.of(run)
                 .filter(_ -> absence.answer() == Answer.HELD)
-                .flatMap(it -> it.gap(occurrence.kind(), Optional.empty()))
+                .flatMap(it -> it.explainRecordingGap(occurrence.kind(), Optional.empty()))
                 .map(gap ->
                         new Judgement(absence.check(), Concern.COVERAGE, Answer.INCONCLUSIVE, gap))
                 .orElse(absence);

@@ -33,14 +33,15 @@ final class OrchestrationNotes {
                                             "cpu",
                                             "no request to %s began with '%s'; faultline calibrate lists its requests"
                                                     .formatted(program, prefix))));
-            if (programs.whole(program).healthcheck().isPresent() && !usages.isEmpty()) {
-                neverHealthy(program, hosts, run.trace()).ifPresent(notes::add);
+            if (programs.resolvedSettings(program).healthcheck().isPresent() && !usages.isEmpty()) {
+                neverHealthyNote(program, hosts, run.trace()).ifPresent(notes::add);
             }
         }
         return notes;
     }
 
-    private static Optional<Note> neverHealthy(String program, List<String> hosts, Trace trace) {
+    private static Optional<Note> neverHealthyNote(
+            String program, List<String> hosts, Trace trace) {
         var reason = "; if it needs a shorter interval, set one (default: 30s)";
         for (var entry : trace.only(ProgramHealthy.class, ProgramUnhealthy.class)) {
             if (!hosts.contains(entry.actor())) {

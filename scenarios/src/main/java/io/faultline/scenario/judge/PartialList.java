@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 ///
 /// @param size the number of the client's ids in the response
 /// @param mayBeLoss whether a fault explains the response at least as well as a page limit
-record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLoss) {
+record PartialList(ClientCall read, int size, boolean hasOldestWrites, boolean mayBeLoss) {
 
     /// The shortest list that counts as a page. Most page sizes are its multiples or powers of two.
-    private static final int SMALLEST_PAGE = 5;
+    private static final int MIN_PAGE_SIZE = 5;
 
     /// The list behind an anomaly, if it is of this kind.
-    static Optional<PartialList> behind(Anomaly anomaly, FinishedRun run) {
+    static Optional<PartialList> findForAnomaly(Anomaly anomaly, FinishedRun run) {
         return run.clients().calls().stream()
                 .filter(it -> it.end().equals(Optional.of(anomaly.entry())))
                 .filter(it -> it.kind() == Operation.LIST || it.kind() == Operation.SCAN)
@@ -51,17 +51,17 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
                                 it.status() == ClientCall.Status.OK
                                         && it.end().orElseThrow() < read.begin())
                         .collect(
-                                Collectors.partitioningBy(
-                                        it -> it.written().filter(items::contains).isPresent()));
+                                Collectors.partitioningBy(it ->
+                                        it.writtenValue().filter(items::contains).isPresent()));
         var listed = writes.get(true);
         var missing = writes.get(false);
         boolean isAboutMissing =
                 missing.stream().anyMatch(it -> anomaly.calls().contains(it.begin()));
-        if (listed.size() < SMALLEST_PAGE || !isAboutMissing) {
+        if (listed.size() < MIN_PAGE_SIZE || !isAboutMissing) {
             return Optional.empty();
         }
-        boolean isOldest = precede(listed, missing);
-        if (!isOldest && !precede(missing, listed)) {
+        boolean isOldest = mayAllPrecede(listed, missing);
+        if (!isOldest && !mayAllPrecede(missing, listed)) {
             return Optional.empty();
         }
         var before = isOldest ? listed : missing;
@@ -83,8 +83,8 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
                                         && it.to() >= boundary.from()
                                         && it.from() > 0);
         boolean isPageSize =
-                items.size() % SMALLEST_PAGE == 0 || Integer.bitCount(items.size()) == 1;
-        boolean hasFaults = faults.firstFault() < run.end().nanos();
+                items.size() % MIN_PAGE_SIZE == 0 || Integer.bitCount(items.size()) == 1;
+        boolean hasFaults = faults.firstFaultTime() < run.end().nanos();
         return Optional.of(
                 new PartialList(
                         read,
@@ -101,7 +101,7 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
     }
 
     /// Whether no call of the second group returned before one of the first began.
-    private static boolean precede(List<ClientCall> first, List<ClientCall> second) {
+    private static boolean mayAllPrecede(List<ClientCall> first, List<ClientCall> second) {
         return second.stream().allMatch(it -> it.end().orElseThrow() > first.getLast().begin());
     }
 
@@ -110,8 +110,8 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
         return read.items().size() > size;
     }
 
-    String sentence() {
+    String description() {
         return "the response has exactly the %s %s ids, so it may be paginated or truncated; if so, request all items"
-                .formatted(isOldest ? "first" : "last", Quantity.count(size));
+                .formatted(hasOldestWrites ? "first" : "last", Quantity.count(size));
     }
 }

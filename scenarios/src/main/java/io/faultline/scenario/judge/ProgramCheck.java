@@ -29,11 +29,11 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
     /// The results of the checks that do not hold.
     static List<Judgement> judge(FinishedRun run) {
         return run.scenario().system().isBlackBox() || run.trace().has(ProgramObserved.class)
-                ? new ProgramCheck(run.scenario(), run.trace()).failed(run.isComplete())
+                ? new ProgramCheck(run.scenario(), run.trace()).failedChecks(run.isComplete())
                 : List.of();
     }
 
-    private List<Judgement> failed(boolean isComplete) {
+    private List<Judgement> failedChecks(boolean isComplete) {
         var judgements = new ArrayList<Judgement>();
         Stream.of(Occurrence.ASSERTION_FAILED, Occurrence.THREAD_DEADLOCK)
                 .filter(occurrence -> !scenario.expect().names(occurrence.label()))
@@ -46,13 +46,13 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                 .ifPresent(judgements::add);
 
         if (isComplete && scenario.system() instanceof Programs programs) {
-            judgements.addAll(unstarted(programs));
+            judgements.addAll(checkProgramsStarted(programs));
         }
         return judgements;
     }
 
     /// The uncaught exceptions, unless the scenario forbids, expects or tolerates them.
-    public Optional<UnexpectedFinding> uncaught() {
+    public Optional<UnexpectedFinding> uncaughtExceptions() {
         var occurrence = Occurrence.UNCAUGHT_EXCEPTION;
         if (!trace.has(UncaughtException.class) || scenario.expect().names(occurrence.label())) {
             return Optional.empty();
@@ -86,7 +86,7 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
         return false;
     }
 
-    private List<Judgement> unstarted(Programs programs) {
+    private List<Judgement> checkProgramsStarted(Programs programs) {
         var started = new HashSet<String>();
         for (var entry : trace.only(ProgramStarted.class)) {
             if (entry.time().isBefore(scenario.phases().end())) {
@@ -100,9 +100,11 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                                 CheckKind.HOST_STARTS.of(name),
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
-                                programs.lateStart(name, scenario.phases())
+                                programs.lateStartReason(name, scenario.phases())
                                         .or(() ->
-                                                Optional.of(programs.whole(name).dependencyNames())
+                                                Optional.of(
+                                                                programs.resolvedSettings(name)
+                                                                        .dependencyNames())
                                                         .filter(it -> !it.isEmpty())
                                                         .map(it ->
                                                                 "it still waited for "

@@ -14,6 +14,6 @@ import io.faultline.kernel.Trace;
 record ProgramFinding(
         Trace.Entry witness,
         Object subject,
-        String sentence,
+        String description,
         boolean isProblem,
         boolean isCovered) {}

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations expect) {
 
     /// The most that one sentence lists.
-    private static final int LISTED = 20;
+    private static final int MAX_LISTED_FINDINGS = 20;
 
     /// Those of each kind.
     static List<ProgramFindings> in(FinishedRun run) {
@@ -51,7 +51,7 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
         return all.stream().filter(ProgramFinding::isProblem).toList();
     }
 
-    Judgement never() {
+    Judgement checkNever() {
         var check = CheckKind.NEVER.of(kind.label());
         var found = problems();
         if (found.isEmpty()) {
@@ -62,17 +62,17 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
                         check,
                         Concern.SAFETY,
                         Answer.VIOLATED,
-                        sentence(found),
+                        describe(found),
                         OptionalInt.of(first.index()))
                 .about(List.of(first.actor()));
     }
 
-    Judgement sometimes() {
+    Judgement checkSometimes() {
         return kind.sometimes(problems().stream().map(ProgramFinding::witness).findFirst());
     }
 
-    Optional<UnexpectedFinding> unexpected() {
-        var found = unexpectedOnes();
+    Optional<UnexpectedFinding> asUnexpectedFinding() {
+        var found = unexpectedFindings();
         return found.stream()
                 .findFirst()
                 .map(first ->
@@ -81,13 +81,13 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
                                 Severity.RISK,
                                 first.witness().time(),
                                 first.witness().time(),
-                                sentence(found),
+                                describe(found),
                                 Optional.of(CheckKind.NEVER.of(kind.label())),
                                 "tolerates: [" + kind.label() + "]",
                                 first.witness().index()));
     }
 
-    private List<ProgramFinding> unexpectedOnes() {
+    private List<ProgramFinding> unexpectedFindings() {
         return expect.names(kind.label())
                 ? List.of()
                 : problems().stream().filter(it -> !it.isCovered()).toList();
@@ -95,17 +95,17 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
 
     Optional<Note> note() {
         var rest = new LinkedHashSet<>(all);
-        (expect.never().contains(kind.label()) ? problems() : unexpectedOnes())
+        (expect.never().contains(kind.label()) ? problems() : unexpectedFindings())
                 .forEach(rest::remove);
         return Optional.of(List.copyOf(rest))
                 .filter(it -> !it.isEmpty())
                 .map(it ->
                         new Note(
                                 kind.label().replace('-', ' '),
-                                Quantity.inMilliseconds(sentence(it))));
+                                Quantity.inMilliseconds(describe(it))));
     }
 
-    private static String sentence(List<ProgramFinding> findings) {
+    private static String describe(List<ProgramFinding> findings) {
         var groups =
                 findings.stream()
                         .collect(
@@ -115,17 +115,17 @@ record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations e
                                         Collectors.toList()))
                         .values();
         return groups.stream()
-                        .limit(LISTED)
+                        .limit(MAX_LISTED_FINDINGS)
                         .map(same ->
-                                same.getFirst().sentence()
+                                same.getFirst().description()
                                         + (same.size() == 1
                                                 ? ""
                                                 : " ("
                                                         + Quantity.count(same.size(), "time")
                                                         + " in total)"))
                         .collect(Collectors.joining("; "))
-                + (groups.size() > LISTED
-                        ? "; and " + Quantity.count(groups.size() - LISTED) + " more"
+                + (groups.size() > MAX_LISTED_FINDINGS
+                        ? "; and " + Quantity.count(groups.size() - MAX_LISTED_FINDINGS) + " more"
                         : "");
     }
 }

@@ -17,21 +17,21 @@ import java.util.Optional;
 /// @param periods the fault-free periods; not empty if there are series
 /// @param series grouped [by kind][CallSeries#byKind]
 /// @param bound the allowed wait
-/// @param suspicious how long a call may be pending when the run ends
+/// @param maxPendingNanos how long a call may be pending when the run ends
 record RecoveryEvidence(
         Trace trace,
         Disruptions disruptions,
         List<Interval> periods,
         List<CallSeries> series,
         long bound,
-        long suspicious) {
+        long maxPendingNanos) {
 
     /// Describes the missing evidence; empty if every client has recovered.
-    Optional<String> missing() {
-        return withoutSuccess().or(this::withoutOutcome);
+    Optional<String> describeMissingEvidence() {
+        return describeMissingSuccess().or(this::describeHangingCall);
     }
 
-    private Optional<String> withoutSuccess() {
+    private Optional<String> describeMissingSuccess() {
         if (series.stream().map(CallSeries::attempts).noneMatch(this::hasRecovered)) {
             return Optional.of("no call succeeded after the last fault");
         }
@@ -63,7 +63,7 @@ record RecoveryEvidence(
         return last.ending() == Ending.SUCCEEDED && disruptions.hasFinished(last.call().client());
     }
 
-    private Optional<String> withoutOutcome() {
+    private Optional<String> describeHangingCall() {
         return series.stream()
                 .flatMap(it -> it.attempts().stream())
                 .filter(it -> it.ending() == Ending.UNKNOWN)
@@ -83,7 +83,7 @@ record RecoveryEvidence(
         }
         return call.kind() == Operation.ACQUIRE
                 ? isPending && longest > bound
-                : longest > (isPending ? suspicious : bound);
+                : longest > (isPending ? maxPendingNanos : bound);
     }
 
     /// Whether a queue acknowledged more items before a given time than can have been taken.
@@ -101,11 +101,11 @@ record RecoveryEvidence(
         return added
                 > attempts.stream()
                         .map(Attempt::call)
-                        .filter(RecoveryEvidence::mayHaveTaken)
+                        .filter(RecoveryEvidence::mayHaveDequeued)
                         .count();
     }
 
-    private static boolean mayHaveTaken(ClientCall call) {
+    private static boolean mayHaveDequeued(ClientCall call) {
         return call.kind() == Operation.TAKE
                 && (call.status() == Status.OK
                         ? !call.result().isEmpty()

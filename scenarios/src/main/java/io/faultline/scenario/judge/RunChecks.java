@@ -14,9 +14,9 @@ import java.util.List;
 public final class RunChecks {
 
     /// In the order in which their results are reported.
-    private static final List<Check> ALL =
+    private static final List<Check> CHECKS =
             List.of(
-                    run -> run.falseStart().map(StartupFailure::judgement).stream().toList(),
+                    run -> run.startupFailure().map(StartupFailure::judgement).stream().toList(),
                     run ->
                             run.scenario()
                                     .clients()
@@ -47,7 +47,7 @@ public final class RunChecks {
 
     public static Verdict verdict(FinishedRun run) {
         var results = new ArrayList<Judgement>();
-        ALL.forEach(check -> results.addAll(check.judge(run)));
+        CHECKS.forEach(check -> results.addAll(check.judge(run)));
         var notes = notes(run);
         LaunchHints.addTo(results, notes, run.scenario().system(), run.trace());
         var missing = new MissingWrites(run);

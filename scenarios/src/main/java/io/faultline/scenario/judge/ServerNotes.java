@@ -24,7 +24,7 @@ final class ServerNotes {
     static List<Note> of(Programs programs, Trace trace) {
         var notes = new ArrayList<Note>();
         for (var name : programs.programs().keySet()) {
-            ServerChoice.real(programs.whole(name))
+            ServerChoice.real(programs.resolvedSettings(name))
                     .ifPresent(real ->
                             notes.add(
                                     new Note(
@@ -38,7 +38,7 @@ final class ServerNotes {
         var refusals = new LinkedHashSet<String>();
         for (var entry : trace.only(UnsupportedFeature.class)) {
             if (programs.programOn(entry.actor())
-                    .map(programs::whole)
+                    .map(programs::resolvedSettings)
                     .filter(ProgramSettings::isNative)
                     .isPresent()) {
                 refusals.add(entry.actor() + " " + ((UnsupportedFeature) entry.what()).reason());
@@ -62,16 +62,16 @@ final class ServerNotes {
     }
 
     /// Why a host runs a substitute instead of the real server, and the remedy.
-    static Optional<String> obstacle(SystemUnderTest system, String host) {
+    static Optional<String> whySubstituted(SystemUnderTest system, String host) {
         if (!(system instanceof Programs programs)) {
             return Optional.empty();
         }
         return programs.programOn(host)
-                .map(programs::whole)
+                .map(programs::resolvedSettings)
                 .flatMap(ServerChoice::of)
                 .flatMap(it ->
                         it instanceof ServerChoice.Substituted substituted
-                                ? substituted.obstacle()
+                                ? substituted.reason()
                                 : Optional.empty());
     }
 }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// @param measurements the metrics of the run
 public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> measurements) {
 
-    private static final Set<Class<? extends Observed>> TROUBLE =
+    private static final Set<Class<? extends Observed>> TROUBLE_EVENTS =
             Set.of(
                     Escalated.class,
                     Livelock.class,
@@ -45,12 +45,12 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
                     QuorumGone.class,
                     QuorumLost.class);
 
-    private static final Set<String> COUNTS_OF_TROUBLE =
+    private static final Set<String> TROUBLE_METRICS =
             Set.of("escalations", "queued", "quorum.losses");
 
-    private static final String UNNOTICED = new Abandoned().name();
+    private static final String ABANDONED_DIAGNOSIS = new Abandoned().name();
 
-    private static final Set<String> SOMETIMES =
+    private static final Set<String> COVERING_SOMETIMES_NAMES =
             Set.of(
                     Occurrence.QUORUM_LOST.label(),
                     Occurrence.RECOVERY_ESCALATED.label(),
@@ -58,7 +58,7 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
 
     /// Related diagnoses that also cover a finding under `never` or `sometimes`. A scenario that
     /// forbids acting without a quorum accepts that recoveries wait for one.
-    private static final Map<String, Set<String>> KIN =
+    private static final Map<String, Set<String>> RELATED_DIAGNOSES =
             Map.of(
                     "recovery-livelock{parked}",
                     Set.of("starvation", "quorum-misperception", "split-brain"),
@@ -73,7 +73,7 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
     public List<Judgement> judge(List<Finding> grave) {
         var unexpected = new LinkedHashMap<String, Finding>();
         grave.stream()
-                .filter(finding -> !isSpokenOf(finding))
+                .filter(finding -> !isCoveredByScenario(finding))
                 .forEach(finding -> unexpected.putIfAbsent(finding.label(), finding));
         return unexpected.values().stream()
                 .map(finding ->
@@ -86,31 +86,31 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
                 .toList();
     }
 
-    private boolean isSpokenOf(Finding finding) {
+    private boolean isCoveredByScenario(Finding finding) {
         var expect = scenario.expect();
         return expect.tolerates().stream().anyMatch(finding::is)
                 || expect.never().contains(Judge.ANYTHING)
                 || !expect.eventually().isEmpty()
-                || finding.is(UNNOTICED) && isSomethingAskedFor()
+                || finding.is(ABANDONED_DIAGNOSIS) && hasAnyExpectation()
                 || expect.never().contains(Occurrence.RECOVERY_COMPLETED.label())
-                || expect.sometimes().stream().anyMatch(SOMETIMES::contains)
+                || expect.sometimes().stream().anyMatch(COVERING_SOMETIMES_NAMES::contains)
                 || Stream.concat(expect.never().stream(), expect.sometimes().stream())
                         .flatMap(label -> Diagnosis.named(label).stream())
-                        .anyMatch(kind -> isKin(kind.name(), finding))
+                        .anyMatch(kind -> isRelatedDiagnosis(kind.name(), finding))
                 || isTroubleObserved()
                 || isTroubleCounted();
     }
 
     /// If the scenario checks anything at all, an abandoned shard is assumed to be intended.
-    private boolean isSomethingAskedFor() {
+    private boolean hasAnyExpectation() {
         return !scenario.expect().isEmpty()
                 || scenario.expect().promises() == Promised.ALL
                 || !scenario.thresholds().isEmpty();
     }
 
-    private static boolean isKin(String kind, Finding finding) {
+    private static boolean isRelatedDiagnosis(String kind, Finding finding) {
         return kind.equals(finding.diagnosis())
-                || KIN.getOrDefault(finding.label(), Set.of()).contains(kind);
+                || RELATED_DIAGNOSES.getOrDefault(finding.label(), Set.of()).contains(kind);
     }
 
     private boolean isTroubleObserved() {
@@ -120,13 +120,13 @@ public record SevereFindingCheck(Scenario scenario, Map<String, Measurement> mea
                                 .filter(expected -> expected.count().orElse(1) > 0)
                                 .map(ExpectedObservation::pattern),
                         expect.order().stream().flatMap(order -> order.steps().stream()))
-                .anyMatch(pattern -> TROUBLE.contains(pattern.meant()));
+                .anyMatch(pattern -> TROUBLE_EVENTS.contains(pattern.meant()));
     }
 
     /// Whether a threshold bounds a nonzero count of escalations, deferrals or quorum losses.
     private boolean isTroubleCounted() {
         return scenario.thresholds().keySet().stream()
-                .filter(measured -> COUNTS_OF_TROUBLE.contains(Judge.part(measured).metric().key()))
+                .filter(measured -> TROUBLE_METRICS.contains(Judge.part(measured).metric().key()))
                 .map(measured -> measurements.get(Judge.part(measured).name()))
                 .anyMatch(found -> found.value(Statistic.Plain.VALUE).orElse(0) > 0);
     }

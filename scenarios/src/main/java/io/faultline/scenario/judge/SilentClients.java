@@ -16,51 +16,52 @@ import java.util.stream.Stream;
 final class SilentClients {
 
     /// A silence is usual up to this multiple of the client's longest earlier pause.
-    private static final int MARGIN = 2;
+    private static final int USUAL_PAUSE_FACTOR = 2;
 
     private final List<CallSeries> series;
     private final Disruptions disruptions;
     private final List<Interval> disrupted;
     private final Interval period;
-    private final Set<String> declared;
-    private final long suspicious;
+    private final Set<String> declaredClients;
+    private final long suspiciousSilenceNanos;
 
     /// From when the load no longer varies.
-    private final long steady;
+    private final long steadyLoadSince;
 
     /// The time after the last response to a series.
     record Lull(CallSeries series, Interval span) {}
 
     /// @param period the last fault-free period
-    /// @param suspicious the silence that is tolerated of a client that has worked for as long
+    /// @param suspiciousSilenceNanos the silence that is tolerated of a client that has worked for
+    ///   as long
     SilentClients(
             Scenario scenario,
             List<CallSeries> series,
             Disruptions disruptions,
             Interval period,
-            long suspicious) {
+            long suspiciousSilenceNanos) {
         this.series = series;
         this.disruptions = disruptions;
         this.period = period;
-        this.suspicious = suspicious;
+        this.suspiciousSilenceNanos = suspiciousSilenceNanos;
         disrupted = disruptions.all();
-        declared = scenario.clients().map(Clients::names).orElse(Set.of());
+        declaredClients = scenario.clients().map(Clients::names).orElse(Set.of());
         var phases = scenario.phases();
-        steady =
+        steadyLoadSince =
                 scenario.system()
-                        .load(phases, scenario.seed())
+                        .loadProfile(phases, scenario.seed())
                         .map(_ -> phases.at(phases.chaos()).nanos())
                         .orElse(0L);
     }
 
     /// The first series that got no response for unusually long, until the period ended.
-    Optional<Lull> any() {
+    Optional<Lull> firstUnusualLull() {
         return lulls().findFirst();
     }
 
     /// A running client that stopped all its calls during the last fault or soon after it, which
     /// suggests that the fault is the cause. Lock calls do not count: they often depend on a role.
-    Optional<Lull> sinceLastFault(long within) {
+    Optional<Lull> lullSinceLastFault(long within) {
         long fault =
                 disrupted.stream()
                         .filter(it -> it.to() <= period.from())
@@ -69,12 +70,15 @@ final class SilentClients {
                         .orElse(period.from());
         return lulls().filter(it -> it.span.from() >= fault)
                 .filter(it -> it.span.from() - period.from() <= within)
-                .filter(it -> it.span.to() - Math.max(period.from(), steady) >= suspicious)
-                .filter(it -> it.span.length() >= suspicious)
+                .filter(it ->
+                        it.span.to() - Math.max(period.from(), steadyLoadSince)
+                                >= suspiciousSilenceNanos)
+                .filter(it -> it.span.length() >= suspiciousSilenceNanos)
                 .filter(it -> it.series.attempts().getFirst().from() < fault)
                 .filter(it -> !it.series.attempts().getLast().call().kind().isOfLocks())
                 .filter(it ->
-                        of(it.series.client()).allMatch(all -> lastCall(all) <= it.span.from()))
+                        seriesOf(it.series.client())
+                                .allMatch(all -> lastCallTime(all) <= it.span.from()))
                 .filter(it ->
                         disruptions.fatalExits().stream()
                                 .noneMatch(exit -> exit.actor().equals(it.series.client())))
@@ -103,10 +107,11 @@ final class SilentClients {
 
     private Lull lull(CallSeries calls) {
         boolean isDone =
-                declared.contains(calls.client())
+                declaredClients.contains(calls.client())
                         || disruptions.hasFinished(calls.client())
-                        || of(calls.client()).anyMatch(it -> follows(it, calls) || mayBlock(it));
-        long until = isDone ? Math.min(lastCall(calls), period.to()) : period.to();
+                        || seriesOf(calls.client())
+                                .anyMatch(it -> follows(it, calls) || mayBlock(it));
+        long until = isDone ? Math.min(lastCallTime(calls), period.to()) : period.to();
         return new Lull(calls, new Interval(calls.lastResponse(period.to()), until));
     }
 
@@ -117,7 +122,7 @@ final class SilentClients {
         return next.attempts().stream()
                 .filter(it -> it.from() > first)
                 .findFirst()
-                .filter(it -> it.from() > lastCall(previous))
+                .filter(it -> it.from() > lastCallTime(previous))
                 .isPresent();
     }
 
@@ -129,34 +134,38 @@ final class SilentClients {
                         .min()
                         .orElse(period.to());
         long tolerated =
-                Math.min(suspicious, Math.max(ClientStall.NOTICEABLE, lull.span.from() - recovery));
-        return lull.span.overlap(period) > Math.max(tolerated, MARGIN * usual(lull.series));
+                Math.min(
+                        suspiciousSilenceNanos,
+                        Math.max(ClientStall.MIN_FINAL_WAIT_NANOS, lull.span.from() - recovery));
+        return lull.span.overlap(period)
+                > Math.max(tolerated, USUAL_PAUSE_FACTOR * usualSilenceNanos(lull.series));
     }
 
     /// The longest pause after a response, plus the slowest call before the first fault.
-    private long usual(CallSeries calls) {
+    private long usualSilenceNanos(CallSeries calls) {
         long pause = 0;
         long slowest = 0;
         Attempt latest = calls.attempts().getFirst();
         for (var attempt : calls.attempts()) {
-            if (latest.ending().isResponse() && latest.to() >= steady) {
+            if (latest.ending().isResponse() && latest.to() >= steadyLoadSince) {
                 var between = new Interval(latest.to(), attempt.from());
                 long excused = disrupted.stream().mapToLong(between::overlap).sum();
                 pause = Math.max(pause, between.length() - excused);
             }
-            if (attempt.ending() == Ending.SUCCEEDED && attempt.to() < disruptions.firstFault()) {
-                slowest = Math.max(slowest, attempt.length());
+            if (attempt.ending() == Ending.SUCCEEDED
+                    && attempt.to() < disruptions.firstFaultTime()) {
+                slowest = Math.max(slowest, attempt.durationNanos());
             }
             latest = attempt.to() >= latest.to() ? attempt : latest;
         }
         return pause + slowest;
     }
 
-    private Stream<CallSeries> of(String client) {
+    private Stream<CallSeries> seriesOf(String client) {
         return series.stream().filter(it -> it.client().equals(client));
     }
 
-    private static long lastCall(CallSeries calls) {
+    private static long lastCallTime(CallSeries calls) {
         return calls.attempts().stream().mapToLong(Attempt::to).max().orElseThrow();
     }
 }

@@ -29,18 +29,18 @@ import java.util.stream.Stream;
 /// injected. This usually means a misconfiguration, so the run is inconclusive.
 ///
 /// @param exit the trace entry of the exit
-/// @param said the error and the last line that the program printed, without stack frames
-public record StartupFailure(Trace.Entry exit, List<String> said) {
+/// @param errorOutput the error and the last line that the program printed, without stack frames
+public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
 
     /// The first unexpected start-up failure, or else the exit that completed a crash loop.
     public static Optional<StartupFailure> in(Scenario scenario, Trace trace) {
         return in(trace, scenario.expect().observed())
-                .or(() -> CrashLoop.in(scenario, trace).map(exit -> withoutError(trace, exit)));
+                .or(() -> CrashLoop.in(scenario, trace).map(exit -> ofCleanExit(trace, exit)));
     }
 
     /// For a program that exited with code 0. It has usually printed its usage, so the first line
     /// is the most useful.
-    public static StartupFailure withoutError(Trace trace, Trace.Entry exit) {
+    public static StartupFailure ofCleanExit(Trace trace, Trace.Entry exit) {
         for (var entry : trace.only(Printed.class)) {
             var line = ((Printed) entry.what()).line();
             if (entry.actor().equals(exit.actor()) && ExitCauses.isSentence(line)) {
@@ -52,18 +52,18 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
 
     /// The first start-up failure whose exit the scenario does not expect.
     public static Optional<StartupFailure> in(Trace trace, List<ExpectedObservation> expected) {
-        return all(trace).stream()
-                .filter(it -> expected.stream().noneMatch(it::isMeantBy))
+        return findAll(trace).stream()
+                .filter(it -> expected.stream().noneMatch(it::isExpectedBy))
                 .findFirst();
     }
 
-    private boolean isMeantBy(ExpectedObservation expected) {
+    private boolean isExpectedBy(ExpectedObservation expected) {
         return expected.pattern().kind().equals(ProgramExited.class)
                 && expected.by().map(program()::equals).orElse(true);
     }
 
     /// All start-up failures in order, without programs that worked after a restart.
-    public static List<StartupFailure> all(Trace trace) {
+    public static List<StartupFailure> findAll(Trace trace) {
         var causes = new ExitCauses();
         var failed = new LinkedHashMap<String, StartupFailure>();
         var running = new HashSet<String>();
@@ -83,7 +83,7 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
                 case ProgramExited(var code) when code != 0 -> {
                     running.remove(program);
                     if (isBefore) {
-                        var cause = causes.of(entry);
+                        var cause = causes.causeOf(entry);
                         var last =
                                 Stream.concat(cause.error().stream(), cause.lastLine().stream())
                                         .toList();
@@ -109,7 +109,7 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
             if (entry.index() < before
                     && hosts.test(entry.actor())
                     && ExitCauses.EXCEPTION.matcher(line).matches()) {
-                last = Optional.of(Printable.of(line));
+                last = Optional.of(Printable.sanitize(line));
             }
         }
         return last;
@@ -121,7 +121,7 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
     }
 
     /// A description of the failure, without a full stop.
-    public String sentence() {
+    public String description() {
         int code = ((ProgramExited) exit.what()).code();
         return "%s exited at %s with exit code %s%s%s"
                 .formatted(
@@ -129,7 +129,9 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
                         exit.time(),
                         code,
                         code == 0 ? " before it listened on a port (check its 'arguments')" : "",
-                        said.isEmpty() ? "" : ": " + Printable.of(String.join("; last: ", said)));
+                        errorOutput.isEmpty()
+                                ? ""
+                                : ": " + Printable.sanitize(String.join("; last: ", errorOutput)));
     }
 
     public Judgement judgement() {
@@ -137,7 +139,7 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
                         CheckKind.STARTUP.id(),
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
-                        sentence(),
+                        description(),
                         OptionalInt.of(exit.index()))
                 .about(List.of(program()));
     }

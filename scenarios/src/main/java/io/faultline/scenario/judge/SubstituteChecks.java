@@ -40,10 +40,10 @@ public final class SubstituteChecks {
     static List<Note> notes(Trace trace, SystemUnderTest system) {
         return uses(trace).stream()
                 .map(it ->
-                        ServerNotes.obstacle(system, it.host)
+                        ServerNotes.whySubstituted(system, it.host)
                                 .map(why ->
                                         new Note(
-                                                Note.FALLBACK,
+                                                Note.FALLBACK_TOPIC,
                                                 it.substitute.notice(it.host) + ": " + why))
                                 .orElseGet(() ->
                                         new Note("substitute", it.substitute.notice(it.host))))

@@ -26,7 +26,7 @@ public record Supervision(Scenario scenario) {
     }
 
     /// Whether any part would react, if only by electing another leader.
-    public boolean reacts() {
+    public boolean reactsToFailures() {
         var protocol = scenario.protocol();
         return detectsFailures()
                 || !(protocol.leadership() instanceof Fixed)

@@ -25,23 +25,23 @@ import java.util.stream.Stream;
 public record UnexpectedFindings(FinishedRun run) {
 
     /// The findings to report beside the verdict, the worst first.
-    public List<UnexpectedFinding> reported() {
-        var found = new ArrayList<>(unnamed());
-        run.progress().flatMap(ClientProgressCheck::found).ifPresent(found::add);
+    public List<UnexpectedFinding> findingsToReport() {
+        var found = new ArrayList<>(findingsNotInScenario());
+        run.progress().flatMap(ClientProgressCheck::undecidedFinding).ifPresent(found::add);
         return run.expect().never().contains(Judge.ANYTHING)
                 ? found.stream().filter(it -> it.check().isEmpty()).toList()
                 : List.copyOf(found);
     }
 
     /// The diagnoses, broken guarantees and uncaught exceptions that the scenario does not name.
-    List<UnexpectedFinding> unnamed() {
-        var mandates = run.mandates();
+    List<UnexpectedFinding> findingsNotInScenario() {
+        var mandates = run.termInvariants();
         var breaches = new ArrayList<UnexpectedFinding>();
         for (var promise : Invariant.promises()) {
             if (promise.isImplied()
                     && !InvariantCheck.isRequired(promise, run.expect())
-                    && !isNamed(promise)
-                    && !mandates.hold(promise)) {
+                    && !isNamedInScenario(promise)
+                    && !mandates.holds(promise)) {
                 breaches.add(
                         UnexpectedFinding.of(
                                 promise.key(),
@@ -50,10 +50,12 @@ public record UnexpectedFindings(FinishedRun run) {
                                 mandates.trace()));
             }
         }
-        new ProgramCheck(run.scenario(), mandates.trace()).uncaught().ifPresent(breaches::add);
-        ProgramFindings.in(run).forEach(it -> it.unexpected().ifPresent(breaches::add));
+        new ProgramCheck(run.scenario(), mandates.trace())
+                .uncaughtExceptions()
+                .ifPresent(breaches::add);
+        ProgramFindings.in(run).forEach(it -> it.asUnexpectedFinding().ifPresent(breaches::add));
         lostAppends().ifPresent(breaches::add);
-        return UnexpectedFinding.of(run.findings(), this::isNamed, breaches, run.end());
+        return UnexpectedFinding.of(run.findings(), this::isNamedInScenario, breaches, run.end());
     }
 
     /// Isolation levels that ignore real time allow a database to end without committed data.
@@ -84,12 +86,12 @@ public record UnexpectedFindings(FinishedRun run) {
                 .map(it -> UnexpectedFinding.of(check.key(), Severity.DATA, it, run.trace()));
     }
 
-    private boolean isNamed(Invariant promise) {
+    private boolean isNamedInScenario(Invariant promise) {
         return run.expect().breaks().contains(promise.key())
                 || run.expect().tolerates().contains(promise.key());
     }
 
-    private boolean isNamed(Finding finding) {
+    private boolean isNamedInScenario(Finding finding) {
         var expect = run.expect();
         return Stream.of(expect.never(), expect.sometimes(), expect.tolerates())
                 .flatMap(List::stream)

@@ -21,20 +21,20 @@ import java.util.Set;
 /// server, because any other program may have finished its work.
 final class UnplannedExits {
 
-    private static final int QUOTED = 300;
+    private static final int MAX_QUOTE_LENGTH = 300;
     private static final Duration WRAPPER_DELAY = Duration.ofMillis(100);
 
     private final FinishedRun run;
     private final ExitCauses causes = new ExitCauses();
-    private final Set<Integer> requested;
-    private final Map<Integer, String> unhealthy;
+    private final Set<Integer> requestedExitIndexes;
+    private final Map<Integer, String> healthRestartsByIndex;
     private final Set<String> servers;
-    private final List<ProgramFinding> found = new ArrayList<>();
+    private final List<ProgramFinding> findings = new ArrayList<>();
 
     private UnplannedExits(FinishedRun run) {
         this.run = run;
-        requested = RequestedExit.in(run.trace());
-        unhealthy = HealthRestart.in(run.trace());
+        requestedExitIndexes = RequestedExit.in(run.trace());
+        healthRestartsByIndex = HealthRestart.in(run.trace());
         servers = Judge.serverNames(run.scenario());
     }
 
@@ -46,17 +46,20 @@ final class UnplannedExits {
         }
         var exits = new UnplannedExits(run);
         trace.only(ProgramObserved.class).forEach(exits::read);
-        return exits.found;
+        return exits.findings;
     }
 
     private void read(Trace.Entry entry) {
         if (entry.what() instanceof ProcessCrashed(var executable, var cause)) {
             add(entry, "had a process of %s crash with %s".formatted(executable, cause));
-        } else if (unhealthy.containsKey(entry.index())) {
+        } else if (healthRestartsByIndex.containsKey(entry.index())) {
             var sentence =
                     "at %s: %s was stopped by its health check: %s"
-                            .formatted(entry.time(), entry.actor(), unhealthy.get(entry.index()));
-            found.add(
+                            .formatted(
+                                    entry.time(),
+                                    entry.actor(),
+                                    healthRestartsByIndex.get(entry.index()));
+            findings.add(
                     new ProgramFinding(
                             entry,
                             List.of(entry.actor(), HealthRestart.class),
@@ -72,30 +75,31 @@ final class UnplannedExits {
     }
 
     private boolean isUnplanned(Trace.Entry exit, int code) {
-        return !requested.contains(exit.index()) && (code != 0 || servers.contains(exit.actor()));
+        return !requestedExitIndexes.contains(exit.index())
+                && (code != 0 || servers.contains(exit.actor()));
     }
 
     /// A wrapper such as `npm` or a shell exits right after its child.
     private boolean followsCrash(Trace.Entry exit) {
-        if (found.isEmpty()) {
+        if (findings.isEmpty()) {
             return false;
         }
-        var last = found.getLast().witness();
+        var last = findings.getLast().witness();
         return last.what() instanceof ProcessCrashed
                 && last.actor().equals(exit.actor())
                 && exit.time().since(last.time()).compareTo(WRAPPER_DELAY) <= 0;
     }
 
     private void add(Trace.Entry entry, String what) {
-        var cause = causes.of(entry);
+        var cause = causes.causeOf(entry);
         var detail =
                 cause.error()
-                        .map(it -> ": " + quoted(it))
+                        .map(it -> ": " + excerpt(it))
                         .or(() ->
                                 cause.lastLine()
                                         .map(it ->
                                                 ", without an error message; its last line: "
-                                                        + quoted(it)))
+                                                        + excerpt(it)))
                         .orElse(", without any output");
         boolean isExpected =
                 run.expect().observed().stream()
@@ -104,9 +108,9 @@ final class UnplannedExits {
                                         && it.pattern()
                                                 .matches(entry.what(), entry.actor(), it.by()));
         boolean isFalseStart =
-                run.falseStart().filter(it -> it.program().equals(entry.actor())).isPresent();
+                run.startupFailure().filter(it -> it.program().equals(entry.actor())).isPresent();
         if (!isExpected) {
-            found.add(
+            findings.add(
                     new ProgramFinding(
                             entry,
                             List.of(
@@ -137,7 +141,10 @@ final class UnplannedExits {
                         });
     }
 
-    private static String quoted(String line) {
-        return Printable.of(line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line);
+    private static String excerpt(String line) {
+        return Printable.sanitize(
+                line.length() > MAX_QUOTE_LENGTH
+                        ? line.substring(0, MAX_QUOTE_LENGTH) + "…"
+                        : line);
     }
 }

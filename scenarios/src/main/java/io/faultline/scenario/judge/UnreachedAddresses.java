@@ -21,7 +21,7 @@ import java.util.stream.StreamSupport;
 public final class UnreachedAddresses {
 
     /// How soon after an attempt a program reports its failure, if it does so at all.
-    private static final Duration REPORTED_WITHIN = Duration.ofMillis(10);
+    private static final Duration MAX_REPORT_DELAY = Duration.ofMillis(10);
 
     private UnreachedAddresses() {}
 
@@ -34,8 +34,8 @@ public final class UnreachedAddresses {
     }
 
     /// One sentence for each address, in the order of their first attempts.
-    public static List<String> sentences(SystemUnderTest system, SimulationOutput output) {
-        return ofPrograms(system, output).map(it -> sentence(it, system)).toList();
+    public static List<String> descriptions(SystemUnderTest system, SimulationOutput output) {
+        return ofPrograms(system, output).map(it -> describe(it, system)).toList();
     }
 
     static List<ProgramFinding> in(FinishedRun run) {
@@ -46,7 +46,7 @@ public final class UnreachedAddresses {
                                         new ProgramFinding(
                                                 entry,
                                                 it,
-                                                sentence(it, run.scenario().system()),
+                                                describe(it, run.scenario().system()),
                                                 it.reason() != Reason.UNAVAILABLE,
                                                 false)))
                 .toList();
@@ -54,7 +54,7 @@ public final class UnreachedAddresses {
 
     /// The line with which the program reacts to its first attempt, or else its start.
     private static Optional<Trace.Entry> witness(UnreachedAddress address, Trace trace) {
-        var last = address.first().plus(REPORTED_WITHIN);
+        var last = address.first().plus(MAX_REPORT_DELAY);
         for (int i = address.entry(); i < trace.size() && !trace.get(i).time().isAfter(last); i++) {
             if (trace.get(i).what() instanceof Printed
                     && trace.get(i).actor().equals(address.host())) {
@@ -66,7 +66,7 @@ public final class UnreachedAddresses {
                 .findFirst();
     }
 
-    private static String sentence(UnreachedAddress address, SystemUnderTest system) {
+    private static String describe(UnreachedAddress address, SystemUnderTest system) {
         var why =
                 switch (address.reason()) {
                     case NO_SUCH_HOST -> "the scenario has no such host";
@@ -77,7 +77,7 @@ public final class UnreachedAddresses {
                 };
         var others =
                 address.reason() == Reason.UNAVAILABLE ? List.<String>of() : address.listeners();
-        return Printable.of(
+        return Printable.sanitize(
                 "%s never reached %s (%s%s)"
                         .formatted(
                                 address.host(),
@@ -87,7 +87,7 @@ public final class UnreachedAddresses {
                                         ? ""
                                         : "; %s %s on that port%s"
                                                 .formatted(
-                                                        Observability.listed(others),
+                                                        Observability.formatHostList(others),
                                                         others.size() == 1 ? "listens" : "listen",
                                                         forwardHint(address, system))));
     }

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 /// @param bound for how long writes may fail while reads succeed
 record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, long bound) {
 
-    private static final int QUOTED = 160;
+    private static final int MAX_QUOTE_LENGTH = 160;
 
     /// Empty if the client's last write succeeded, or none ever did.
     Optional<Judgement> judge(String client) {
@@ -53,7 +53,7 @@ record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, l
                                 new SimTime(from),
                                 new SimTime(end(last)),
                                 Quantity.count(failed.size(), "write"),
-                                quoted(witness),
+                                excerpt(witness),
                                 isViolated
                                         ? "reads succeeded meanwhile; if such failures are correct,"
                                                 + " set expect.progress: off"
@@ -72,8 +72,8 @@ record WriteAvailability(Trace trace, List<ClientCall> calls, Interval period, l
         return trace.get(call.end().orElseThrow()).time().nanos();
     }
 
-    private String quoted(int entry) {
+    private String excerpt(int entry) {
         var line = trace.get(entry).what().toString();
-        return line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line;
+        return line.length() > MAX_QUOTE_LENGTH ? line.substring(0, MAX_QUOTE_LENGTH) + "…" : line;
     }
 }

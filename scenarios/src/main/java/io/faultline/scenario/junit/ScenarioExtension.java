@@ -24,7 +24,7 @@ import java.util.stream.StreamSupport;
 /// Turns a [ScenarioTest] into one test for each seed.
 final class ScenarioExtension implements TestTemplateInvocationContextProvider {
 
-    private static final String SEEDS = "faultline.seeds";
+    private static final String SEEDS_PARAMETER = "faultline.seeds";
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -44,7 +44,7 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                         .read(Source.of(file), Map.of())
                         .build()
                         .scenario();
-        var given = context.getConfigurationParameter(SEEDS).orElse(test.seeds());
+        var given = context.getConfigurationParameter(SEEDS_PARAMETER).orElse(test.seeds());
         var seeds = given.isBlank() ? Seeds.from(scenario.seed(), 1) : Seeds.parse(given);
         var results =
                 Path.of(
@@ -76,7 +76,7 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                 ReflectiveInvocationContext<Method> method,
                 ExtensionContext context)
                 throws Throwable {
-            run.mustHold();
+            run.assertExpectationsHold();
             body.proceed();
         }
     }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 record SeedRun(Path file, long seed, Path results) {
 
     /// @throws AssertionError unless all expectations held
-    void mustHold() throws IOException {
+    void assertExpectationsHold() throws IOException {
         deleteResults();
         var output = new StringWriter();
         var writer = new PrintWriter(output);
@@ -32,20 +32,20 @@ record SeedRun(Path file, long seed, Path results) {
                         "--quiet",
                         "--no-color");
         if (code != 0) {
-            throw new AssertionError(failure(output.toString()));
+            throw new AssertionError(failureMessage(output.toString()));
         }
         deleteResults();
     }
 
     private void deleteResults() throws IOException {
         if (Files.isDirectory(results)) {
-            FileTree.empty(results);
+            FileTree.createOrClear(results);
             Files.delete(results);
         }
     }
 
     /// The user's project has no `./faultline`, so commands start with a [TestLauncher].
-    private String failure(String output) throws IOException {
+    private String failureMessage(String output) throws IOException {
         var launcher = TestLauncher.write(results);
         var text =
                 "seed %s of %s: %s\n"

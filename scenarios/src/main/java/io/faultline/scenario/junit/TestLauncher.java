@@ -31,7 +31,7 @@ final class TestLauncher {
                         "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
                         "--enable-native-access=ALL-UNNAMED",
                         "-Djava.awt.headless=true",
-                        "-D" + Launcher.COMMAND + "=" + command,
+                        "-D" + Launcher.COMMAND_PROPERTY + "=" + command,
                         "-cp",
                         classPath(),
                         Main.class.getName());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
         "the limit of the slow-recovery alert is at least the sum of the first attempt's timeouts")
 public record AlertWithinTimeouts() implements LintRule {
 
-    private static final String LIMIT = "protocol.monitor.limits.recovery";
+    private static final String LIMIT_PATH = "protocol.monitor.limits.recovery";
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -23,21 +23,22 @@ public record AlertWithinTimeouts() implements LintRule {
         var allowed = turn.plus(recovery.pauseTimeout()).plus(recovery.timeout());
         return protocol.monitor().stream()
                 .map(monitor -> monitor.limits().recovery())
-                .filter(_ -> written.places().of(LIMIT).isPresent())
+                .filter(_ -> written.places().of(LIMIT_PATH).isPresent())
                 .filter(limit -> limit.compareTo(allowed) < 0)
                 .flatMap(limit ->
-                        broken(
+                        report(
                                 "the slow-recovery alert may fire although the first attempt meets"
                                         + " all its timeouts",
                                 "limits: recovery %s < lockTimeout %s + pauseTimeout %s + timeout %s = %s"
                                         .formatted(
-                                                RoundedDurations.about(limit),
-                                                RoundedDurations.about(turn),
-                                                RoundedDurations.about(recovery.pauseTimeout()),
-                                                RoundedDurations.about(recovery.timeout()),
-                                                RoundedDurations.about(allowed)),
-                                Remedy.atLeast(LIMIT, allowed),
-                                Setting.of(written, LIMIT),
+                                                RoundedDurations.formatRounded(limit),
+                                                RoundedDurations.formatRounded(turn),
+                                                RoundedDurations.formatRounded(
+                                                        recovery.pauseTimeout()),
+                                                RoundedDurations.formatRounded(recovery.timeout()),
+                                                RoundedDurations.formatRounded(allowed)),
+                                Remedy.atLeast(LIMIT_PATH, allowed),
+                                Setting.of(written, LIMIT_PATH),
                                 Setting.of(written, "protocol.recovery.lockTimeout"),
                                 Setting.of(written, "protocol.recovery.pauseTimeout"),
                                 Setting.of(written, "protocol.recovery.timeout")));

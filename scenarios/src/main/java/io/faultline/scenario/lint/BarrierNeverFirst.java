@@ -20,7 +20,7 @@ import java.util.stream.Stream;
                 + " they cannot, because each heartbeat resets the strikes")
 public record BarrierNeverFirst() implements LintRule {
 
-    private static final String AT = "protocol.suspicion.";
+    private static final String SETTINGS_PREFIX = "protocol.suspicion.";
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -28,7 +28,7 @@ public record BarrierNeverFirst() implements LintRule {
         var suspicion = protocol.suspicion();
         boolean isMeant =
                 Stream.of("strikes", "confirm", "poll")
-                        .anyMatch(key -> written.places().of(AT + key).isPresent());
+                        .anyMatch(key -> written.places().of(SETTINGS_PREFIX + key).isPresent());
         boolean areOthers =
                 protocol.ghosts().isPresent()
                         || written.scenario().script().stream()
@@ -49,27 +49,27 @@ public record BarrierNeverFirst() implements LintRule {
 
     private Stream<Contradiction> check(
             ParsedScenario written, DetectorTimeouts detector, BarrierSettings barrier) {
-        if (barrier.timeout().compareTo(detector.check()) <= 0) {
+        if (barrier.timeout().compareTo(detector.checkPeriod()) <= 0) {
             return Stream.empty();
         }
         var suspicion = written.scenario().protocol().suspicion();
-        return broken(
+        return report(
                 "missed rounds never make a shard suspected: either its silence is detected first,"
                         + " or its heartbeats reset the strikes",
                 "strikes %s · barrier %s = %s; missing heartbeats are suspected after %s and checked every %s"
                         .formatted(
                                 suspicion.strikes(),
-                                RoundedDurations.about(barrier.timeout()),
-                                RoundedDurations.about(
+                                RoundedDurations.formatRounded(barrier.timeout()),
+                                RoundedDurations.formatRounded(
                                         barrier.timeout().multipliedBy(suspicion.strikes())),
-                                RoundedDurations.about(detector.suspect()),
-                                RoundedDurations.about(detector.check())),
+                                RoundedDurations.formatRounded(detector.suspicionTimeout()),
+                                RoundedDurations.formatRounded(detector.checkPeriod())),
                 Stream.of("strikes", "confirm", "poll")
-                        .filter(key -> written.places().of(AT + key).isPresent())
-                        .map(key -> Remedy.remove(AT + key))
+                        .filter(key -> written.places().of(SETTINGS_PREFIX + key).isPresent())
+                        .map(key -> Remedy.remove(SETTINGS_PREFIX + key))
                         .reduce(Remedy.NONE, Remedy::and),
-                Setting.of(written, AT + "strikes"),
-                Setting.of(written, AT + "confirm"),
+                Setting.of(written, SETTINGS_PREFIX + "strikes"),
+                Setting.of(written, SETTINGS_PREFIX + "confirm"),
                 Setting.of(written, "protocol.barrier.timeout"),
                 detector.setting(written, "suspect"),
                 detector.setting(written, "check"));

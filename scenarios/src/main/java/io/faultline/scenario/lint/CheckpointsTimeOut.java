@@ -14,45 +14,48 @@ import java.util.stream.Stream;
 @Definition("a full checkpoint is written within its `timeout`; otherwise none ever completes")
 public record CheckpointsTimeOut() implements LintRule {
 
-    private static final String AT = "protocol.recovery.strategy.checkpoints.";
+    private static final String SETTINGS_PREFIX = "protocol.recovery.strategy.checkpoints.";
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().recovery().strategy()
                         instanceof Restore(var checkpoints, _)
                 ? checkpoints.deadline().stream()
-                        .filter(deadline -> checkpoints.writing().compareTo(deadline) > 0)
-                        .flatMap(deadline -> broken(written, checkpoints, deadline))
+                        .filter(deadline -> checkpoints.fullWriteTime().compareTo(deadline) > 0)
+                        .flatMap(deadline -> report(written, checkpoints, deadline))
                 : Stream.empty();
     }
 
-    private Stream<Contradiction> broken(
+    private Stream<Contradiction> report(
             ParsedScenario written, CheckpointSettings checkpoints, Duration deadline) {
         var topology = written.scenario().topology();
         int sharingDisk = Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
-        var transfer = checkpoints.writing().minus(checkpoints.duration());
+        var transfer = checkpoints.fullWriteTime().minus(checkpoints.duration());
         var keys =
                 transfer.isZero()
                         ? Stream.of("timeout", "duration")
                         : Stream.of("timeout", "duration", "state", "disk");
-        return broken(
+        return report(
                 "no checkpoint ever completes"
                         + (checkpoints.tolerated().isPresent() && !checkpoints.timeoutWaits()
                                 ? ", and the job keeps restarting from scratch"
                                 : ", so there is nothing to restore after a crash"),
                 "duration %s%s > %s %s"
                         .formatted(
-                                RoundedDurations.about(checkpoints.duration()),
+                                RoundedDurations.formatRounded(checkpoints.duration()),
                                 transfer.isZero()
                                         ? ""
                                         : " + %s to write the state"
-                                                .formatted(RoundedDurations.about(transfer)),
+                                                .formatted(
+                                                        RoundedDurations.formatRounded(transfer)),
                                 checkpoints.timeoutWaits()
                                         ? "the first checkpoint due after the timeout, at"
                                         : "timeout",
-                                RoundedDurations.about(deadline)),
+                                RoundedDurations.formatRounded(deadline)),
                 Remedy.atLeast(
-                        AT + "timeout", checkpoints.writing().multipliedBy(2L * sharingDisk)),
-                keys.map(key -> Setting.of(written, AT + key)).toArray(Setting[]::new));
+                        SETTINGS_PREFIX + "timeout",
+                        checkpoints.fullWriteTime().multipliedBy(2L * sharingDisk)),
+                keys.map(key -> Setting.of(written, SETTINGS_PREFIX + key))
+                        .toArray(Setting[]::new));
     }
 }

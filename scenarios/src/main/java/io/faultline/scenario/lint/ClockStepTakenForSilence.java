@@ -31,8 +31,9 @@ public record ClockStepTakenForSilence() implements LintRule {
                         IntStream.range(0, faults.size())
                                 .filter(i ->
                                         faults.get(i).fault() instanceof ClockSkew skew
-                                                && isCoordinators(skew)
-                                                && exceeds(written, skew, detector, "suspect"))
+                                                && affectsCoordinator(skew)
+                                                && exceedsTimeout(
+                                                        written, skew, detector, "suspect"))
                                 .boxed()
                                 .flatMap(i ->
                                         check(
@@ -44,58 +45,61 @@ public record ClockStepTakenForSilence() implements LintRule {
 
     private Stream<Contradiction> check(
             ParsedScenario written, DetectorTimeouts detector, ClockSkew skew, String path) {
-        boolean fails = exceeds(written, skew, detector, "failure");
+        boolean fails = exceedsTimeout(written, skew, detector, "failure");
         var key = fails ? "failure" : "suspect";
-        var step = Duration.ofNanos(step(skew));
+        var step = Duration.ofNanos(stepNanos(skew));
         var longest =
                 written.scenario().faults().stream()
                         .map(planned ->
-                                planned.fault() instanceof ClockSkew other && isCoordinators(other)
-                                        ? Duration.ofNanos(step(other))
+                                planned.fault() instanceof ClockSkew other
+                                                && affectsCoordinator(other)
+                                        ? Duration.ofNanos(stepNanos(other))
                                         : Duration.ZERO)
                         .reduce(step, RoundedDurations::max);
-        return broken(
+        return report(
                 "when the coordinator's clock steps, live shards are %s"
                         .formatted(fails ? "declared failed" : "suspected"),
                 "a step of %s + %s %s > %s %s"
                         .formatted(
-                                RoundedDurations.about(step),
+                                RoundedDurations.formatRounded(step),
                                 detector.name(written, "heartbeat"),
-                                RoundedDurations.about(detector.heartbeat()),
+                                RoundedDurations.formatRounded(detector.heartbeatPeriod()),
                                 detector.name(written, key),
-                                RoundedDurations.about(detector.tolerated(key))),
-                detector.tolerate("suspect", longest.plus(margin(written, detector))),
+                                RoundedDurations.formatRounded(detector.maxToleratedSilence(key))),
+                detector.remediesToTolerate("suspect", longest.plus(margin(written, detector))),
                 detector.setting(written, key),
                 Setting.of(written, path));
     }
 
     /// The clock can step while a probe is in flight, so its response needs time as well.
     private static Duration margin(ParsedScenario written, DetectorTimeouts detector) {
-        var gap = Margins.gap(written.scenario(), detector.heartbeat());
+        var gap = Margins.maxHeartbeatGap(written.scenario(), detector.heartbeatPeriod());
         return detector.detector() instanceof Probe
-                ? gap.plus(Margins.roundTrip(written.scenario()))
+                ? gap.plus(Margins.maxRoundTrip(written.scenario()))
                 : gap;
     }
 
     /// The last heartbeat may be a whole period old when the clock is set. If heartbeats and checks
     /// are in step, the last check before the next heartbeat sees it at its oldest.
-    private static boolean exceeds(
+    private static boolean exceedsTimeout(
             ParsedScenario written, ClockSkew skew, DetectorTimeouts detector, String key) {
         var topology = written.scenario().topology();
         boolean isInStep = topology.inStep() && topology.startJitter().max() == 0;
         var age =
                 RoundedDurations.max(
                         Duration.ZERO,
-                        detector.heartbeat().minus(isInStep ? detector.check() : Duration.ZERO));
-        return step(skew) > 0 && step(skew) > detector.tolerated(key).minus(age).toNanos();
+                        detector.heartbeatPeriod()
+                                .minus(isInStep ? detector.checkPeriod() : Duration.ZERO));
+        return stepNanos(skew) > 0
+                && stepNanos(skew) > detector.maxToleratedSilence(key).minus(age).toNanos();
     }
 
-    private static boolean isCoordinators(ClockSkew skew) {
+    private static boolean affectsCoordinator(ClockSkew skew) {
         return skew.nodes().role().equals(Optional.of(Role.COORDINATOR))
                 || skew.nodes().nodes().contains(Topology.COORDINATOR);
     }
 
-    private static long step(ClockSkew skew) {
+    private static long stepNanos(ClockSkew skew) {
         return skew.by().nanos();
     }
 }

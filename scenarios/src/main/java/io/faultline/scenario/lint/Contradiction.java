@@ -31,16 +31,16 @@ public record Contradiction(
     }
 
     /// What to change, as a sentence.
-    public String remedy() {
+    public String describeRemedies() {
         return remedies.isEmpty()
                 ? "none found that passes lint; review the settings above"
-                : remedies.stream().map(Remedy::sentence).collect(Collectors.joining("; or "));
+                : remedies.stream().map(Remedy::description).collect(Collectors.joining("; or "));
     }
 
     /// The same with verified remedies, and with the real system's settings before those that a
     /// preset derives from them.
-    Contradiction presented(ParsedScenario written, List<Remedy> verified) {
-        var shown = settings.stream().flatMap(it -> it.sources(written)).distinct().toList();
+    Contradiction withVerifiedRemedies(ParsedScenario written, List<Remedy> verified) {
+        var shown = settings.stream().flatMap(it -> it.sourceSettings(written)).distinct().toList();
         return new Contradiction(rule, consequence, inequality, shown, verified);
     }
 
@@ -48,7 +48,7 @@ public record Contradiction(
     ///
     /// @param path as in `--set`
     /// @param place its position in the file, or its parent's position if it is defaulted
-    public record Setting(String path, String value, Place place, boolean isWritten) {
+    public record Setting(String path, String value, Place place, boolean isExplicit) {
 
         /// A setting with its written or default value.
         static Setting of(ParsedScenario written, String path) {
@@ -64,7 +64,8 @@ public record Contradiction(
         /// @param value the text to show as the value
         static Setting of(ParsedScenario written, String path, String value) {
             var places = written.places();
-            return new Setting(path, value, places.near(path), places.of(path).isPresent());
+            return new Setting(
+                    path, value, places.nearestPosition(path), places.of(path).isPresent());
         }
 
         /// The real system's name for a setting if a preset has one, or else the last key of its
@@ -76,16 +77,16 @@ public record Contradiction(
         }
 
         /// The system's settings behind this one; then this one, unless it only mirrors one.
-        private Stream<Setting> sources(ParsedScenario written) {
+        private Stream<Setting> sourceSettings(ParsedScenario written) {
             if (!(written.system().orElse(null) instanceof SystemSettings system)) {
                 return Stream.of(this);
             }
             var sources =
-                    system.behind(path).stream()
+                    system.sourceSettings(path).stream()
                             .map(name -> {
-                                var given = written.placeOfSystemSetting(name);
+                                var given = written.locateSystemSetting(name);
                                 return new Setting(
-                                        RemedyVerifier.nameIn(written, name),
+                                        RemedyVerifier.qualifiedName(written, name),
                                         system.text(name, system.value(name)),
                                         given.orElse(place),
                                         given.isPresent());
@@ -96,7 +97,7 @@ public record Contradiction(
         }
 
         /// `file:line:column`.
-        public String where() {
+        public String location() {
             return place.line() == 0
                     ? place.file()
                     : place.file() + ":" + place.line() + ":" + place.column();

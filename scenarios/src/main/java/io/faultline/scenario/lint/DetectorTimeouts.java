@@ -27,46 +27,46 @@ import java.util.stream.Stream;
 /// others) for lint rules. It gives the effective suspicion and failure timeouts under regular
 /// heartbeats, and proposes the setting changes that lengthen or shorten them.
 ///
-/// @param at the path of the detector's settings
-record DetectorTimeouts(HeartbeatDetector detector, String at) {
+/// @param settingsPath the path of the detector's settings
+record DetectorTimeouts(HeartbeatDetector detector, String settingsPath) {
 
-    private static final String AT = "protocol.detector";
+    private static final String DETECTOR_PATH = "protocol.detector";
 
     /// The heartbeat detector of a protocol, including one within a connection-based detector.
     static Optional<DetectorTimeouts> of(Protocol protocol) {
         return switch (protocol.detector().orElse(null)) {
             case Connections(HeartbeatDetector silence, _, _) ->
-                    Optional.of(new DetectorTimeouts(silence, AT + ".silence"));
-            case null, default -> alone(protocol);
+                    Optional.of(new DetectorTimeouts(silence, DETECTOR_PATH + ".silence"));
+            case null, default -> ofHeartbeatOnly(protocol);
         };
     }
 
     /// The heartbeat detector of a protocol, unless closed connections also reveal crashes.
-    static Optional<DetectorTimeouts> alone(Protocol protocol) {
+    static Optional<DetectorTimeouts> ofHeartbeatOnly(Protocol protocol) {
         return protocol.detector()
                 .filter(HeartbeatDetector.class::isInstance)
-                .map(found -> new DetectorTimeouts((HeartbeatDetector) found, AT));
+                .map(found -> new DetectorTimeouts((HeartbeatDetector) found, DETECTOR_PATH));
     }
 
-    Duration heartbeat() {
+    Duration heartbeatPeriod() {
         return detector.heartbeat();
     }
 
     /// The silence after which a shard is suspected.
-    Duration suspect() {
+    Duration suspicionTimeout() {
         return detector.suspicion();
     }
 
     /// The silence after which a shard is declared failed.
-    Duration failure() {
+    Duration failureTimeout() {
         return switch (detector) {
             case Probe probe -> probe.detection();
             case Session session -> session.timeout().plus(session.confirm());
-            default -> detector.detection().minus(check()).minus(heartbeat());
+            default -> detector.detection().minus(checkPeriod()).minus(heartbeatPeriod());
         };
     }
 
-    Duration check() {
+    Duration checkPeriod() {
         return detector.check();
     }
 
@@ -82,22 +82,25 @@ record DetectorTimeouts(HeartbeatDetector detector, String at) {
     Setting setting(ParsedScenario written, String key) {
         boolean isMeant = key.equals("suspect") || key.equals("failure");
         return !isMeant || detector instanceof HeartbeatTimeout
-                ? Setting.of(written, at + "." + key)
+                ? Setting.of(written, settingsPath + "." + key)
                 : Setting.of(
                         written,
-                        at,
+                        settingsPath,
                         "%s, which tolerates %s"
                                 .formatted(
                                         Kind.name(detector),
-                                        RoundedDurations.about(
-                                                key.equals("suspect") ? suspect() : failure())));
+                                        RoundedDurations.formatRounded(
+                                                key.equals("suspect")
+                                                        ? suspicionTimeout()
+                                                        : failureTimeout())));
     }
 
     /// The name of a setting in messages: the real system's name, if a preset has one.
     String name(ParsedScenario written, String key) {
         boolean isTimeout = detector instanceof Session && !key.equals("heartbeat");
         return written.system()
-                .flatMap(system -> system.nameOf(at + "." + (isTimeout ? "timeout" : key)))
+                .flatMap(
+                        system -> system.nameOf(settingsPath + "." + (isTimeout ? "timeout" : key)))
                 .filter(_ -> !isTimeout || key.equals("failure"))
                 .orElse(key);
     }
@@ -105,47 +108,53 @@ record DetectorTimeouts(HeartbeatDetector detector, String at) {
     /// The longest silence that never leads to a verdict.
     ///
     /// @param key `suspect` or `failure`
-    Duration tolerated(String key) {
+    Duration maxToleratedSilence(String key) {
         boolean isFailure = key.equals("failure");
         return switch (detector) {
-            case Probe probe -> suspect().plus(isFailure ? probe.confirm() : Duration.ZERO);
-            case Session session -> isFailure ? failure() : session.timeout();
-            default -> isFailure ? failure() : suspect();
+            case Probe probe ->
+                    suspicionTimeout().plus(isFailure ? probe.confirm() : Duration.ZERO);
+            case Session session -> isFailure ? failureTimeout() : session.timeout();
+            default -> isFailure ? failureTimeout() : suspicionTimeout();
         };
     }
 
     /// The ways to make the detector tolerate a silence.
     ///
     /// @param key `suspect` or `failure`
-    List<Remedy> tolerate(String key, Duration silence) {
-        var more = RoundedDurations.max(silence.minus(tolerated(key)), Duration.ofMillis(1));
+    List<Remedy> remediesToTolerate(String key, Duration silence) {
+        var more =
+                RoundedDurations.max(silence.minus(maxToleratedSilence(key)), Duration.ofMillis(1));
         return switch (detector) {
-            case HeartbeatTimeout timeouts -> List.of(tolerate(timeouts, key, silence));
-            case Session session -> longer("timeout", session.timeout().plus(more));
-            case Probe probe -> tolerate(probe, more);
+            case HeartbeatTimeout timeouts -> List.of(remediesToTolerate(timeouts, key, silence));
+            case Session session -> remediesToLengthen("timeout", session.timeout().plus(more));
+            case Probe probe -> remediesToTolerate(probe, more);
             // Its allowance for deviations shrinks as it learns, so the pause must suffice.
             case PhiAccrual phi ->
-                    longer(
+                    remediesToLengthen(
                             "pause",
                             RoundedDurations.max(
-                                    phi.pause().plus(more), silence.minus(heartbeat())));
-            case NfdE nfd -> longer("margin", nfd.margin().plus(more));
-            case NfdS nfd -> longer("shift", nfd.shift().plus(more));
+                                    phi.pause().plus(more), silence.minus(heartbeatPeriod())));
+            case NfdE nfd -> remediesToLengthen("margin", nfd.margin().plus(more));
+            case NfdS nfd -> remediesToLengthen("shift", nfd.shift().plus(more));
             case MissedHeartbeats missed -> {
-                long extra = Math.ceilDiv(more.toNanos(), heartbeat().toNanos());
+                long extra = Math.ceilDiv(more.toNanos(), heartbeatPeriod().toNanos());
                 yield List.of(
                         missed.window().stream()
-                                .map(window -> Remedy.atLeast(at + ".window", window + extra))
+                                .map(window ->
+                                        Remedy.atLeast(settingsPath + ".window", window + extra))
                                 .reduce(
-                                        Remedy.atLeast(at + ".misses", missed.misses() + extra),
+                                        Remedy.atLeast(
+                                                settingsPath + ".misses", missed.misses() + extra),
                                         Remedy::and));
             }
             case Bertier bertier ->
                     key.equals("failure")
-                            ? longer("confirm", more.plusNanos(bertier.confirm()))
+                            ? remediesToLengthen(
+                                    "confirm", more.plusNanos(bertier.confirmationNanos()))
                             : List.of(
                                     Remedy.atLeast(
-                                            at + ".errors", Math.round(2 * bertier.errors() + 1)));
+                                            settingsPath + ".errors",
+                                            Math.round(2 * bertier.errors() + 1)));
             default -> List.of();
         };
     }
@@ -153,64 +162,69 @@ record DetectorTimeouts(HeartbeatDetector detector, String at) {
     /// The ways to stop suspecting healthy shards on a slow or lossy network.
     ///
     /// @param gap the longest time between two heartbeats that arrive
-    List<Remedy> tolerateNetwork(Duration gap, Duration roundTrip) {
+    List<Remedy> remediesForNetwork(Duration gap, Duration roundTrip) {
         if (detector instanceof Probe probe && probe.timeout().compareTo(roundTrip) < 0) {
             var timeout = RoundedDurations.roundedUp(roundTrip);
             var period = timeout.multipliedBy(probe.helpers() == 0 ? 1 : 2);
             boolean overlaps =
-                    probe.pace() == Pace.AFTER_QUESTION && period.compareTo(heartbeat()) > 0;
+                    probe.pace() == Pace.AFTER_QUESTION && period.compareTo(heartbeatPeriod()) > 0;
             return List.of(
-                    Remedy.atLeast(at + ".timeout", timeout)
+                    Remedy.atLeast(settingsPath + ".timeout", timeout)
                             .and(
                                     overlaps
-                                            ? Remedy.atLeast(at + ".heartbeat", period)
+                                            ? Remedy.atLeast(settingsPath + ".heartbeat", period)
                                             : Remedy.NONE));
         }
-        return tolerate(
-                "suspect", RoundedDurations.max(gap, tolerated("suspect")).plus(heartbeat()));
+        return remediesToTolerate(
+                "suspect",
+                RoundedDurations.max(gap, maxToleratedSilence("suspect")).plus(heartbeatPeriod()));
     }
 
-    private List<Remedy> longer(String key, Duration least) {
-        return List.of(Remedy.atLeast(at + "." + key, least));
+    private List<Remedy> remediesToLengthen(String key, Duration least) {
+        return List.of(Remedy.atLeast(settingsPath + "." + key, least));
     }
 
     /// Equal timeouts stay equal, and a failure stays as long after a suspicion as it was.
-    private Remedy tolerate(HeartbeatTimeout timeouts, String key, Duration silence) {
+    private Remedy remediesToTolerate(HeartbeatTimeout timeouts, String key, Duration silence) {
         var between = timeouts.failure().minus(timeouts.suspect());
         if (key.equals("failure") && !between.isZero()) {
-            return Remedy.atLeast(at + ".failure", silence);
+            return Remedy.atLeast(settingsPath + ".failure", silence);
         }
-        var suspect = Remedy.atLeast(at + ".suspect", silence);
+        var suspect = Remedy.atLeast(settingsPath + ".suspect", silence);
         var least = RoundedDurations.roundedUp(silence);
         return timeouts.failure().compareTo(least) >= 0
                 ? suspect
-                : suspect.and(Remedy.atLeast(at + ".failure", least.plus(between)));
+                : suspect.and(Remedy.atLeast(settingsPath + ".failure", least.plus(between)));
     }
 
-    private List<Remedy> tolerate(Probe probe, Duration more) {
+    private List<Remedy> remediesToTolerate(Probe probe, Duration more) {
         boolean waits = probe.pace() == Pace.AFTER_ANSWER;
-        long round = waits ? suspect().toNanos() / probe.misses() : heartbeat().toNanos();
+        long round =
+                waits ? suspicionTimeout().toNanos() / probe.misses() : heartbeatPeriod().toNanos();
         var misses =
                 Remedy.atLeast(
-                        at + ".misses", probe.misses() + Math.ceilDiv(more.toNanos(), round));
+                        settingsPath + ".misses",
+                        probe.misses() + Math.ceilDiv(more.toNanos(), round));
         var timeout = probe.timeout().plusNanos(Math.ceilDiv(more.toNanos(), probe.misses()));
-        return waits ? List.of(Remedy.atLeast(at + ".timeout", timeout), misses) : List.of(misses);
+        return waits
+                ? List.of(Remedy.atLeast(settingsPath + ".timeout", timeout), misses)
+                : List.of(misses);
     }
 
     /// The way to reach a verdict after a shorter silence, if the detector has a plain timeout.
     ///
     /// @param key `suspect` or `failure`
-    Stream<Remedy> shorten(String key, Duration silence) {
-        if (!(detector instanceof HeartbeatTimeout) || silence.compareTo(heartbeat()) <= 0) {
+    Stream<Remedy> remediesToShorten(String key, Duration silence) {
+        if (!(detector instanceof HeartbeatTimeout) || silence.compareTo(heartbeatPeriod()) <= 0) {
             return Stream.empty();
         }
         var suspect =
-                suspect().compareTo(silence) > 0
-                        ? Remedy.atMost(at + ".suspect", silence)
+                suspicionTimeout().compareTo(silence) > 0
+                        ? Remedy.atMost(settingsPath + ".suspect", silence)
                         : Remedy.NONE;
         return Stream.of(
                 key.equals("failure")
-                        ? suspect.and(Remedy.atMost(at + ".failure", silence))
+                        ? suspect.and(Remedy.atMost(settingsPath + ".failure", silence))
                         : suspect);
     }
 }

@@ -27,63 +27,74 @@ import java.util.stream.Stream;
                 + " take")
 public record GoalOutOfReach() implements LintRule {
 
-    private static final Set<Comparison> FROM_ABOVE =
+    private static final Set<Comparison> UPPER_BOUND_COMPARISONS =
             EnumSet.of(Comparison.LESS, Comparison.AT_MOST, Comparison.EQUAL);
 
     /// A lower bound on a latency, and the setting that causes it.
     ///
-    /// @param most a goal that can be met
-    /// @param faster the remedies that lower the latency to a given goal
+    /// @param achievableGoal a goal that can be met
+    /// @param speedUpRemedies the remedies that lower the latency to a given goal
     private record Floor(
-            Duration least,
-            String words,
+            Duration minimum,
+            String description,
             Setting setting,
-            Duration most,
-            Function<Duration, Stream<Remedy>> faster) {}
+            Duration achievableGoal,
+            Function<Duration, Stream<Remedy>> speedUpRemedies) {}
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
-        return Stream.of(thresholds(written), alerts(written), healthy(written)).flatMap(s -> s);
+        return Stream.of(
+                        checkThresholds(written),
+                        checkAlerts(written),
+                        checkAllHealthyDeadline(written))
+                .flatMap(s -> s);
     }
 
-    private Stream<Contradiction> thresholds(ParsedScenario written) {
+    private Stream<Contradiction> checkThresholds(ParsedScenario written) {
         return written.scenario().thresholds().entrySet().stream()
                 .flatMap(entry ->
-                        floor(written, entry.getKey().replaceFirst("\\{.*", "").strip()).stream()
+                        latencyFloor(written, entry.getKey().replaceFirst("\\{.*", "").strip())
+                                .stream()
                                 .flatMap(floor ->
                                         IntStream.range(0, entry.getValue().size())
                                                 .boxed()
                                                 .flatMap(i ->
-                                                        threshold(
+                                                        checkThreshold(
                                                                 written,
                                                                 entry.getKey(),
                                                                 i,
                                                                 floor))));
     }
 
-    private Stream<Contradiction> threshold(
+    private Stream<Contradiction> checkThreshold(
             ParsedScenario written, String metric, int index, Floor floor) {
         var condition = written.scenario().thresholds().get(metric).get(index);
         var threshold = Threshold.parse(metric, condition.threshold());
         boolean isReachable =
-                !FROM_ABOVE.contains(threshold.comparison())
+                !UPPER_BOUND_COMPARISONS.contains(threshold.comparison())
                         || threshold.statistic() == Statistic.Plain.COUNT
-                        || threshold.bound() >= floor.least().toNanos();
+                        || threshold.bound() >= floor.minimum().toNanos();
         return isReachable
                 ? Stream.empty()
-                : broken(
+                : report(
                         "%s always fails".formatted(threshold),
-                        "%s, but %s".formatted(condition.threshold(), floor.words()),
+                        "%s, but %s".formatted(condition.threshold(), floor.description()),
                         Stream.concat(
-                                        Stream.of(relaxed(written, metric, index, floor.most())),
-                                        floor.faster()
+                                        Stream.of(
+                                                relaxThreshold(
+                                                        written,
+                                                        metric,
+                                                        index,
+                                                        floor.achievableGoal())),
+                                        floor.speedUpRemedies()
                                                 .apply(Duration.ofNanos((long) threshold.bound())))
                                 .toList(),
                         Setting.of(written, "thresholds." + metric + "[" + index + "]"),
                         floor.setting());
     }
 
-    private static Remedy relaxed(ParsedScenario written, String metric, int index, Duration goal) {
+    private static Remedy relaxThreshold(
+            ParsedScenario written, String metric, int index, Duration goal) {
         var all = "thresholds." + metric;
         var entry = all + "[" + index + "]";
         var path =
@@ -94,62 +105,72 @@ public record GoalOutOfReach() implements LintRule {
         var condition = written.scenario().thresholds().get(metric).get(index).threshold();
         return Remedy.set(
                 path,
-                condition.split("[<=]", -1)[0].strip() + "<=" + RoundedDurations.atLeast(goal));
+                condition.split("[<=]", -1)[0].strip()
+                        + "<="
+                        + RoundedDurations.formatRoundedUp(goal));
     }
 
-    private static Optional<Floor> floor(ParsedScenario written, String metric) {
+    private static Optional<Floor> latencyFloor(ParsedScenario written, String metric) {
         return switch (metric) {
             case "suspicion.latency", "permanent.suspicion.latency" ->
-                    bySilence(written.scenario())
+                    heartbeatOnlyDetector(written.scenario())
                             .map(detector ->
-                                    silence(written, detector, "suspect", detector.suspect()));
+                                    detectionFloor(
+                                            written,
+                                            detector,
+                                            "suspect",
+                                            detector.suspicionTimeout()));
             case "detection.latency" ->
-                    bySilence(written.scenario())
+                    heartbeatOnlyDetector(written.scenario())
                             .map(detector ->
-                                    silence(written, detector, "failure", detector.failure()));
-            case "recovery.latency" -> Optional.of(recovery(written));
+                                    detectionFloor(
+                                            written,
+                                            detector,
+                                            "failure",
+                                            detector.failureTimeout()));
+            case "recovery.latency" -> Optional.of(recoveryFloor(written));
             default -> Optional.empty();
         };
     }
 
     /// The last heartbeat may have come up to a period before a crash.
-    private static Floor silence(
+    private static Floor detectionFloor(
             ParsedScenario written, DetectorTimeouts detector, String key, Duration limit) {
-        var least = limit.minus(detector.heartbeat());
-        var delay = Margins.detection(written.scenario()).minus(detector.failure());
+        var least = limit.minus(detector.heartbeatPeriod());
+        var delay = Margins.maxDetectionTime(written.scenario()).minus(detector.failureTimeout());
         return new Floor(
                 least,
                 "detecting a crash takes at least %s %s - %s %s = %s"
                         .formatted(
                                 detector.name(written, key),
-                                RoundedDurations.about(limit),
+                                RoundedDurations.formatRounded(limit),
                                 detector.name(written, "heartbeat"),
-                                RoundedDurations.about(detector.heartbeat()),
-                                RoundedDurations.about(least)),
+                                RoundedDurations.formatRounded(detector.heartbeatPeriod()),
+                                RoundedDurations.formatRounded(least)),
                 detector.setting(written, key),
                 limit.plus(delay),
-                goal -> detector.shorten(key, goal.minus(delay)));
+                goal -> detector.remediesToShorten(key, goal.minus(delay)));
     }
 
-    private static Floor recovery(ParsedScenario written) {
+    private static Floor recoveryFloor(ParsedScenario written) {
         var settings = written.scenario().protocol().recovery();
-        var least = least(settings, written);
+        var least = minRecoveryTime(settings, written);
         return new Floor(
                 least,
-                "the phases of a recovery take at least " + RoundedDurations.about(least),
+                "the phases of a recovery take at least " + RoundedDurations.formatRounded(least),
                 Setting.of(written, "protocol.recovery.phases.redistributing"),
-                Margins.recovery(written.scenario()),
+                Margins.maxRecoveryTime(written.scenario()),
                 _ -> Stream.empty());
     }
 
-    private static Duration least(RecoverySettings settings, ParsedScenario written) {
-        return HopelessAttempts.least(
+    private static Duration minRecoveryTime(RecoverySettings settings, ParsedScenario written) {
+        return HopelessAttempts.minAttemptDuration(
                 settings.strategy().levels(settings).getFirst(), settings, written);
     }
 
     /// The detector, if missing heartbeats are the only way to detect a crash, and no fault can
     /// change its clock.
-    private static Optional<DetectorTimeouts> bySilence(Scenario scenario) {
+    private static Optional<DetectorTimeouts> heartbeatOnlyDetector(Scenario scenario) {
         var protocol = scenario.protocol();
         boolean isAlone =
                 protocol.barrier().isEmpty()
@@ -162,69 +183,74 @@ public record GoalOutOfReach() implements LintRule {
                         && !scenario.faults().isEmpty()
                         && scenario.faults().stream()
                                 .allMatch(planned -> planned.fault() instanceof Crash);
-        return DetectorTimeouts.alone(protocol).filter(_ -> isAlone);
+        return DetectorTimeouts.ofHeartbeatOnly(protocol).filter(_ -> isAlone);
     }
 
     /// An alert that fires on every failure carries no information.
-    private Stream<Contradiction> alerts(ParsedScenario written) {
+    private Stream<Contradiction> checkAlerts(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         return protocol.monitor().stream()
                 .flatMap(monitor ->
                         Stream.concat(
-                                DetectorTimeouts.alone(protocol).stream()
-                                        .filter(_ -> isSaid(written, "detection"))
+                                DetectorTimeouts.ofHeartbeatOnly(protocol).stream()
+                                        .filter(_ -> isLimitExplicit(written, "detection"))
                                         .filter(detector ->
                                                 monitor.limits()
                                                                 .detection()
-                                                                .compareTo(detector.failure())
+                                                                .compareTo(
+                                                                        detector.failureTimeout())
                                                         < 0)
                                         .flatMap(detector ->
-                                                alert(
+                                                reportAlert(
                                                         written,
                                                         "detection",
                                                         monitor.limits().detection(),
-                                                        detector.failure(),
+                                                        detector.failureTimeout(),
                                                         detector.setting(written, "failure"))),
-                                Stream.of(recovery(written))
-                                        .filter(_ -> isSaid(written, "recovery"))
+                                Stream.of(recoveryFloor(written))
+                                        .filter(_ -> isLimitExplicit(written, "recovery"))
                                         .filter(floor ->
-                                                monitor.limits().recovery().compareTo(floor.least())
+                                                monitor.limits()
+                                                                .recovery()
+                                                                .compareTo(floor.minimum())
                                                         < 0)
                                         .flatMap(floor ->
-                                                alert(
+                                                reportAlert(
                                                         written,
                                                         "recovery",
                                                         monitor.limits().recovery(),
-                                                        floor.least(),
+                                                        floor.minimum(),
                                                         floor.setting()))));
     }
 
-    private static boolean isSaid(ParsedScenario written, String limit) {
+    private static boolean isLimitExplicit(ParsedScenario written, String limit) {
         return written.places().of("protocol.monitor.limits." + limit).isPresent();
     }
 
-    private Stream<Contradiction> alert(
+    private Stream<Contradiction> reportAlert(
             ParsedScenario written, String key, Duration limit, Duration least, Setting cause) {
-        return broken(
+        return report(
                 "every failure raises the slow-%s alert, however fast it is %s"
                         .formatted(key, key.equals("detection") ? "detected" : "recovered"),
                 "limits: %s %s < %s, the minimum possible"
                         .formatted(
-                                key, RoundedDurations.about(limit), RoundedDurations.about(least)),
+                                key,
+                                RoundedDurations.formatRounded(limit),
+                                RoundedDurations.formatRounded(least)),
                 Remedy.atLeast(
                         "protocol.monitor.limits." + key,
                         key.equals("detection")
-                                ? Margins.detection(written.scenario())
-                                : Margins.recovery(written.scenario())),
+                                ? Margins.maxDetectionTime(written.scenario())
+                                : Margins.maxRecoveryTime(written.scenario())),
                 Setting.of(written, "protocol.monitor.limits." + key),
                 cause);
     }
 
     /// A shard that crashes late in the chaos phase may not recover before the deadline.
-    private Stream<Contradiction> healthy(ParsedScenario written) {
+    private Stream<Contradiction> checkAllHealthyDeadline(ParsedScenario written) {
         var scenario = written.scenario();
         var eventually = scenario.expect().eventually();
-        return bySilence(scenario).stream()
+        return heartbeatOnlyDetector(scenario).stream()
                 .flatMap(detector ->
                         IntStream.range(0, eventually.size())
                                 .filter(i -> eventually.get(i).goal().equals("all-healthy"))
@@ -232,15 +258,19 @@ public record GoalOutOfReach() implements LintRule {
                                 .flatMap(i ->
                                         eventually.get(i).within().limit().stream()
                                                 .flatMap(within ->
-                                                        healthy(written, detector, i, within))));
+                                                        checkAllHealthyDeadline(
+                                                                written, detector, i, within))));
     }
 
-    private Stream<Contradiction> healthy(
+    private Stream<Contradiction> checkAllHealthyDeadline(
             ParsedScenario written, DetectorTimeouts detector, int index, Duration within) {
         var scenario = written.scenario();
         var settings = scenario.protocol().recovery();
         var path = "expect.eventually[" + index + "].all-healthy.within";
-        var takes = detector.failure().minus(detector.heartbeat()).plus(least(settings, written));
+        var takes =
+                detector.failureTimeout()
+                        .minus(detector.heartbeatPeriod())
+                        .plus(minRecoveryTime(settings, written));
         return scenario.faults().stream()
                 .filter(planned -> planned.length().isEmpty())
                 .flatMap(planned -> planned.schedule() instanceof At(var at) ? Stream.of(at) : null)
@@ -249,22 +279,23 @@ public record GoalOutOfReach() implements LintRule {
                         last.plus(takes).compareTo(scenario.phases().chaos().plus(within)) > 0)
                 .stream()
                 .flatMap(last ->
-                        broken(
+                        report(
                                 "the system does not recover from the last crash in time",
                                 "a crash at %s + %s for detection and recovery > chaos %s + within %s"
                                         .formatted(
-                                                RoundedDurations.about(last),
-                                                RoundedDurations.about(takes),
-                                                RoundedDurations.about(scenario.phases().chaos()),
-                                                RoundedDurations.about(within)),
-                                patient(scenario, path),
+                                                RoundedDurations.formatRounded(last),
+                                                RoundedDurations.formatRounded(takes),
+                                                RoundedDurations.formatRounded(
+                                                        scenario.phases().chaos()),
+                                                RoundedDurations.formatRounded(within)),
+                                extendDeadline(scenario, path),
                                 Setting.of(written, path),
                                 detector.setting(written, "failure")));
     }
 
     /// The run must also last until the new deadline.
-    private static Remedy patient(Scenario scenario, String path) {
-        var within = RoundedDurations.roundedUp(Margins.recovery(scenario));
+    private static Remedy extendDeadline(Scenario scenario, String path) {
+        var within = RoundedDurations.roundedUp(Margins.maxRecoveryTime(scenario));
         var remedy = Remedy.atLeast(path, within);
         return scenario.phases().quiet().compareTo(within) < 0
                 ? remedy.and(Remedy.atLeast("phases.quiet", within))

@@ -19,21 +19,21 @@ public record HopelessAttempts() implements LintRule {
         var recovery = written.scenario().protocol().recovery();
         var shortest =
                 recovery.strategy().levels(recovery).stream()
-                        .map(level -> least(level, recovery, written))
+                        .map(level -> minAttemptDuration(level, recovery, written))
                         .min(Duration::compareTo)
                         .orElse(Duration.ZERO);
         if (shortest.compareTo(recovery.timeout()) <= 0) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "every attempt to recover a shard times out, regardless of retries",
                 "timeout %s < %s, the minimum duration of all phases"
                         .formatted(
-                                RoundedDurations.about(recovery.timeout()),
-                                RoundedDurations.about(shortest)),
+                                RoundedDurations.formatRounded(recovery.timeout()),
+                                RoundedDurations.formatRounded(shortest)),
                 Remedy.atLeast(
                         "protocol.recovery.timeout",
-                        Margins.attempt(written.scenario()).multipliedBy(2)),
+                        Margins.maxAttemptDuration(written.scenario()).multipliedBy(2)),
                 Setting.of(written, "protocol.recovery.timeout"),
                 Setting.of(written, "protocol.recovery.attempts"),
                 Setting.of(written, "protocol.recovery.phases.detecting"),
@@ -43,11 +43,12 @@ public record HopelessAttempts() implements LintRule {
     }
 
     /// The minimum duration of an attempt.
-    static Duration least(Level level, RecoverySettings recovery, ParsedScenario written) {
+    static Duration minAttemptDuration(
+            Level level, RecoverySettings recovery, ParsedScenario written) {
         var phases = level.phases();
-        return RoundedDurations.least(phases.detecting())
-                .plus(RoundedDurations.least(phases.redistributing()))
-                .plus(RoundedDurations.least(phases.rebalancing()))
-                .plus(RoundedDurations.least(phases.validating()));
+        return RoundedDurations.minimum(phases.detecting())
+                .plus(RoundedDurations.minimum(phases.redistributing()))
+                .plus(RoundedDurations.minimum(phases.rebalancing()))
+                .plus(RoundedDurations.minimum(phases.validating()));
     }
 }

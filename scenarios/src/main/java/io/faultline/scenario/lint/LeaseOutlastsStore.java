@@ -20,14 +20,14 @@ public record LeaseOutlastsStore() implements LintRule {
         }
         var valid = lease.valid().get();
         var margin = lease.lasts().minus(lease.renew()).dividedBy(4); // for clock drift
-        return broken(
+        return report(
                 "an isolated leader keeps leading for up to %s alongside its successor"
-                        .formatted(RoundedDurations.about(valid.minus(lease.lasts()))),
+                        .formatted(RoundedDurations.formatRounded(valid.minus(lease.lasts()))),
                 "valid %s > %s %s"
                         .formatted(
-                                RoundedDurations.about(valid),
+                                RoundedDurations.formatRounded(valid),
                                 Setting.name(written, "protocol.leadership.lasts"),
-                                RoundedDurations.about(lease.lasts())),
+                                RoundedDurations.formatRounded(lease.lasts())),
                 Remedy.atMost("protocol.leadership.valid", lease.lasts().minus(margin)),
                 Setting.of(written, "protocol.leadership.valid"),
                 Setting.of(written, "protocol.leadership.lasts"));

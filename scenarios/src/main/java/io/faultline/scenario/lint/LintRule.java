@@ -41,7 +41,7 @@ public sealed interface LintRule
                 StartsAfterEnd,
                 WithoutEffect {
 
-    Comparator<Contradiction> BY_PLACE =
+    Comparator<Contradiction> BY_SOURCE_POSITION =
             Comparator.<Contradiction, Place>comparing(
                             found -> found.settings().getFirst().place(),
                             Comparator.comparing(Place::file)
@@ -59,13 +59,13 @@ public sealed interface LintRule
     /// Creates a finding of this rule.
     ///
     /// @param settings the settings involved, the most relevant first
-    default Stream<Contradiction> broken(
+    default Stream<Contradiction> report(
             String consequence, String inequality, Remedy remedy, Setting... settings) {
-        return broken(consequence, inequality, List.of(remedy), settings);
+        return report(consequence, inequality, List.of(remedy), settings);
     }
 
     /// The same with alternative remedies, the best first.
-    default Stream<Contradiction> broken(
+    default Stream<Contradiction> report(
             String consequence, String inequality, List<Remedy> remedies, Setting... settings) {
         return Stream.of(
                 new Contradiction(name(), consequence, inequality, List.of(settings), remedies));
@@ -74,16 +74,16 @@ public sealed interface LintRule
     /// All contradictions of a scenario, in the order of the file and in its own setting names.
     /// Each remedy has been applied to the file and linted again.
     static List<Contradiction> checkAll(ParsedScenario written) {
-        var found = violations(written);
+        var found = unverifiedContradictions(written);
         var remedies = new RemedyVerifier(written, found);
         return found.stream()
-                .map(it -> it.presented(written, remedies.of(it)))
-                .sorted(BY_PLACE)
+                .map(it -> it.withVerifiedRemedies(written, remedies.verifiedRemedies(it)))
+                .sorted(BY_SOURCE_POSITION)
                 .toList();
     }
 
     /// All contradictions as the rules state them, with remedies that are only proposals.
-    static List<Contradiction> violations(ParsedScenario written) {
+    static List<Contradiction> unverifiedContradictions(ParsedScenario written) {
         return all().stream().flatMap(rule -> rule.check(written)).toList();
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 @Definition("if leadership requires a majority, a majority of members survives the planned crashes")
 public record MajorityLostForGood() implements LintRule {
 
-    private static final Duration ALWAYS = Duration.ofNanos(Long.MAX_VALUE);
+    private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -29,19 +29,19 @@ public record MajorityLostForGood() implements LintRule {
         int members = scenario.topology().nodeIds().size();
         int needed = members / 2 + 1;
         return isLedByMajority(scenario.protocol().leadership())
-                ? lost(scenario).filter(loss -> members - loss.count() < needed).stream()
-                        .flatMap(loss -> broken(written, loss, members, needed))
+                ? permanentLoss(scenario).filter(loss -> members - loss.count() < needed).stream()
+                        .flatMap(loss -> report(written, loss, members, needed))
                 : Stream.empty();
     }
 
-    private Stream<Contradiction> broken(
+    private Stream<Contradiction> report(
             ParsedScenario written, Loss loss, int members, int needed) {
-        return broken(
+        return report(
                 "the cluster is permanently without a leader unless an operator starts more"
                         + " members",
                 "%s members - %s that crash = %s < %s needed for a majority"
                         .formatted(members, loss.count(), members - loss.count(), needed),
-                PermanentLosses.grown(written.scenario().topology(), 2 * loss.count() + 1),
+                PermanentLosses.growCluster(written.scenario().topology(), 2 * loss.count() + 1),
                 Setting.of(written, loss.path(), loss.count() + " members"),
                 Setting.of(written, "protocol.leadership"),
                 Setting.of(
@@ -62,15 +62,17 @@ public record MajorityLostForGood() implements LintRule {
 
     /// Without a detector nothing is recovered, so all crashes add up. With one, only crashes
     /// within the detection time do, since the leader recovers earlier ones.
-    private static Optional<Loss> lost(Scenario scenario) {
+    private static Optional<Loss> permanentLoss(Scenario scenario) {
         var protocol = scenario.protocol();
         var span =
                 protocol.detector().isEmpty()
-                        ? Optional.of(ALWAYS)
-                        : DetectorTimeouts.alone(protocol)
+                        ? Optional.of(FOREVER)
+                        : DetectorTimeouts.ofHeartbeatOnly(protocol)
                                 .filter(detector -> detector.watch() instanceof Coordinator)
-                                .map(detector -> detector.failure().minus(detector.heartbeat()));
+                                .map(detector ->
+                                        detector.failureTimeout()
+                                                .minus(detector.heartbeatPeriod()));
         return span.flatMap(
-                it -> PermanentLosses.together(PermanentLosses.ofCrashes(scenario), it));
+                it -> PermanentLosses.mergeWithin(PermanentLosses.ofCrashes(scenario), it));
     }
 }

@@ -11,43 +11,44 @@ import java.time.Duration;
 final class Margins {
 
     /// Runs of lost heartbeats that are rarer than this are ignored.
-    private static final double RARE = 1e-3;
+    private static final double NEGLIGIBLE_PROBABILITY = 1e-3;
 
-    private static final int MAX_LOST = 100;
+    private static final int MAX_LOST_HEARTBEATS = 100;
 
     private Margins() {}
 
     /// The longest time between two heartbeats of a healthy sender, as they arrive.
-    static Duration gap(Scenario scenario, Duration heartbeat) {
+    static Duration maxHeartbeatGap(Scenario scenario, Duration heartbeat) {
         var network = scenario.topology().network();
         double loss = network.loss().value();
-        long periods = loss == 0 ? 1 : (long) Math.ceil(Math.log(RARE) / Math.log(loss));
+        long periods =
+                loss == 0 ? 1 : (long) Math.ceil(Math.log(NEGLIGIBLE_PROBABILITY) / Math.log(loss));
         return heartbeat
-                .multipliedBy(Math.clamp(periods, 1, MAX_LOST))
-                .plus(Leadership.longest(network.latency()))
-                .minus(RoundedDurations.least(network.latency()))
-                .plus(Leadership.longest(network.jitter()));
+                .multipliedBy(Math.clamp(periods, 1, MAX_LOST_HEARTBEATS))
+                .plus(Leadership.upperBound(network.latency()))
+                .minus(RoundedDurations.minimum(network.latency()))
+                .plus(Leadership.upperBound(network.jitter()));
     }
 
     /// The longest round trip.
-    static Duration roundTrip(Scenario scenario) {
+    static Duration maxRoundTrip(Scenario scenario) {
         var network = scenario.topology().network();
         return network.roundTrips().values().stream()
                 .flatMap(trips -> trips.values().stream())
                 .reduce(
-                        Leadership.longest(network.latency()).multipliedBy(2),
+                        Leadership.upperBound(network.latency()).multipliedBy(2),
                         RoundedDurations::max)
-                .plus(Leadership.longest(network.jitter()).multipliedBy(2));
+                .plus(Leadership.upperBound(network.jitter()).multipliedBy(2));
     }
 
     /// The longest first attempt to recover a shard.
-    static Duration attempt(Scenario scenario) {
+    static Duration maxAttemptDuration(Scenario scenario) {
         var recovery = scenario.protocol().recovery();
         var phases = recovery.strategy().levels(recovery).getFirst().phases();
-        return Leadership.longest(phases.detecting())
-                .plus(Leadership.longest(phases.redistributing()))
-                .plus(Leadership.longest(phases.rebalancing()))
-                .plus(Leadership.longest(phases.validating()))
+        return Leadership.upperBound(phases.detecting())
+                .plus(Leadership.upperBound(phases.redistributing()))
+                .plus(Leadership.upperBound(phases.rebalancing()))
+                .plus(Leadership.upperBound(phases.validating()))
                 .plus(
                         recovery.transfer()
                                 .map(transfer -> transfer.moving(scenario.topology().entities()))
@@ -55,15 +56,15 @@ final class Margins {
     }
 
     /// The time from a crash until it is detected.
-    static Duration detection(Scenario scenario) {
+    static Duration maxDetectionTime(Scenario scenario) {
         return scenario.protocol()
                 .detector()
-                .map(detector -> detector.detection().plus(roundTrip(scenario)))
+                .map(detector -> detector.detection().plus(maxRoundTrip(scenario)))
                 .orElse(Duration.ZERO);
     }
 
     /// The time from a crash until its recovery, if all planned crashes queue up before it.
-    static Duration recovery(Scenario scenario) {
+    static Duration maxRecoveryTime(Scenario scenario) {
         var topology = scenario.topology();
         long lost =
                 PermanentLosses.ofCrashes(scenario).stream()
@@ -71,10 +72,10 @@ final class Margins {
                                 .sum()
                         * Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
         long turns = Math.ceilDiv(lost, scenario.protocol().recovery().maxConcurrent());
-        return detection(scenario)
+        return maxDetectionTime(scenario)
                 .plus(
-                        attempt(scenario)
-                                .plus(roundTrip(scenario))
+                        maxAttemptDuration(scenario)
+                                .plus(maxRoundTrip(scenario))
                                 .multipliedBy(2 * Math.max(1, turns)));
     }
 }

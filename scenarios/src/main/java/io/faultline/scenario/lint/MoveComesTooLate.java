@@ -27,9 +27,9 @@ public record MoveComesTooLate() implements LintRule {
                         return Stream.empty();
                     }
                     double usual = Math.min(lead, prediction.lead().quantile(0.01));
-                    var longest = RoundedDurations.about(Duration.ofNanos((long) lead));
-                    var shortest = RoundedDurations.about(Duration.ofNanos((long) takes));
-                    return broken(
+                    var longest = RoundedDurations.formatRounded(Duration.ofNanos((long) lead));
+                    var shortest = RoundedDurations.formatRounded(Duration.ofNanos((long) takes));
+                    return report(
                             "every predicted failure occurs before the node has finished moving",
                             "takes %s >= lead %s".formatted(shortest, longest),
                             Remedy.atMost(

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record NeedlessElections() implements LintRule {
 
     /// The expected count from which the rule reports. At three, 95% of the runs have at least one.
-    private static final double CERTAIN = 3;
+    private static final double MIN_EXPECTED_COUNT = 3;
 
     /// A member's election timeout, sampled again after each heartbeat.
     private record Patience(Distribution timeout, RandomStream chance) implements Tolerance {
@@ -56,23 +56,25 @@ public record NeedlessElections() implements LintRule {
                 SampledHeartbeats.of(
                         election.heartbeat(), topology, nodes.getFirst(), nodes.getLast());
         double needless =
-                arrivals.suspicious(() -> new Patience(election.timeout(), chance), Duration.ZERO)
+                arrivals.suspicionRate(
+                                () -> new Patience(election.timeout(), chance), Duration.ZERO)
                         * beats
                         * (nodes.size() - 1);
-        if (needless < CERTAIN) {
+        if (needless < MIN_EXPECTED_COUNT) {
             return Stream.empty();
         }
         var at = "protocol.leadership.";
-        return broken(
+        return report(
                 "members start an election although the leader is healthy, about %s in this run"
                         .formatted(Quantity.count(Math.round(needless), "time")),
                 "the shortest %s %s < %s, the longest gap between received heartbeats"
                         .formatted(
                                 Setting.name(written, at + "timeout"),
-                                RoundedDurations.about(RoundedDurations.least(election.timeout())),
-                                RoundedDurations.about(arrivals.longest())),
+                                RoundedDurations.formatRounded(
+                                        RoundedDurations.minimum(election.timeout())),
+                                RoundedDurations.formatRounded(arrivals.longestGap())),
                 Remedy.atLeast(
-                        at + "timeout", arrivals.longest().multipliedBy(2), election.timeout()),
+                        at + "timeout", arrivals.longestGap().multipliedBy(2), election.timeout()),
                 Setting.of(written, at + "timeout"),
                 Setting.of(written, at + "heartbeat"),
                 Setting.of(written, "topology.network.latency"),

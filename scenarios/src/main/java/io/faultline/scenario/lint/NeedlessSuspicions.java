@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record NeedlessSuspicions() implements LintRule {
 
     /// The expected count from which the rule reports. At three, 95% of the runs have at least one.
-    private static final double CERTAIN = 3;
+    private static final double MIN_EXPECTED_COUNT = 3;
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -33,7 +33,8 @@ public record NeedlessSuspicions() implements LintRule {
     private Stream<Contradiction> check(
             ParsedScenario written, Scenario scenario, DetectorTimeouts detector) {
         var topology = scenario.topology();
-        double beats = (double) scenario.phases().end().nanos() / detector.heartbeat().toNanos();
+        double beats =
+                (double) scenario.phases().end().nanos() / detector.heartbeatPeriod().toNanos();
         double needless = 0;
         var longest = Duration.ZERO;
         for (var region : topology.regionNames()) {
@@ -43,20 +44,23 @@ public record NeedlessSuspicions() implements LintRule {
                             .toList();
             var arrivals =
                     SampledHeartbeats.of(
-                            detector.heartbeat(),
+                            detector.heartbeatPeriod(),
                             topology,
                             members.getFirst(),
                             Topology.COORDINATOR);
             double partitions =
                     (double) members.size() * topology.partitions() / topology.nodeIds().size();
             needless +=
-                    arrivals.suspicious(detector::tolerance, detector.check()) * beats * partitions;
-            longest = arrivals.longest().compareTo(longest) > 0 ? arrivals.longest() : longest;
+                    arrivals.suspicionRate(detector::tolerance, detector.checkPeriod())
+                            * beats
+                            * partitions;
+            longest =
+                    arrivals.longestGap().compareTo(longest) > 0 ? arrivals.longestGap() : longest;
         }
-        if (needless < CERTAIN) {
+        if (needless < MIN_EXPECTED_COUNT) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "healthy shards are suspected, %s %s in this run"
                         .formatted(
                                 detector.watch() instanceof Coordinator ? "about" : "at least",
@@ -64,9 +68,9 @@ public record NeedlessSuspicions() implements LintRule {
                 "%s %s < %s, the longest gap between received heartbeats"
                         .formatted(
                                 detector.name(written, "suspect"),
-                                RoundedDurations.about(detector.suspect()),
-                                RoundedDurations.about(longest)),
-                detector.tolerateNetwork(longest, Margins.roundTrip(scenario)),
+                                RoundedDurations.formatRounded(detector.suspicionTimeout()),
+                                RoundedDurations.formatRounded(longest)),
+                detector.remediesForNetwork(longest, Margins.maxRoundTrip(scenario)),
                 detector.setting(written, "suspect"),
                 detector.setting(written, "heartbeat"),
                 Setting.of(written, "topology.network.latency"),

@@ -19,26 +19,29 @@ public record NoSecondChance() implements LintRule {
     public Stream<Contradiction> check(ParsedScenario written) {
         return DetectorTimeouts.of(written.scenario().protocol()).stream()
                 .filter(detector -> detector.detector() instanceof HeartbeatTimeout)
-                .filter(NoSecondChance::isDenied)
+                .filter(NoSecondChance::lacksHeartbeatBetweenTimeouts)
                 .flatMap(detector -> {
-                    var between = detector.failure().minus(detector.suspect());
-                    return broken(
+                    var between = detector.failureTimeout().minus(detector.suspicionTimeout());
+                    return report(
                             "a shard that is suspected because of lost heartbeats is always"
                                     + " declared failed: no heartbeat is due in between",
                             "failure %s - suspect %s = %s < heartbeat %s"
                                     .formatted(
-                                            RoundedDurations.about(detector.failure()),
-                                            RoundedDurations.about(detector.suspect()),
-                                            RoundedDurations.about(between),
-                                            RoundedDurations.about(detector.heartbeat())),
-                            detector.tolerate(
+                                            RoundedDurations.formatRounded(
+                                                    detector.failureTimeout()),
+                                            RoundedDurations.formatRounded(
+                                                    detector.suspicionTimeout()),
+                                            RoundedDurations.formatRounded(between),
+                                            RoundedDurations.formatRounded(
+                                                    detector.heartbeatPeriod())),
+                            detector.remediesToTolerate(
                                     "failure",
-                                    detector.suspect()
+                                    detector.suspicionTimeout()
                                             .plus(
-                                                    Margins.gap(
+                                                    Margins.maxHeartbeatGap(
                                                             written.scenario(),
-                                                            detector.heartbeat()))
-                                            .plus(detector.check())),
+                                                            detector.heartbeatPeriod()))
+                                            .plus(detector.checkPeriod())),
                             detector.setting(written, "failure"),
                             detector.setting(written, "suspect"),
                             detector.setting(written, "heartbeat"));
@@ -46,11 +49,11 @@ public record NoSecondChance() implements LintRule {
     }
 
     /// Heartbeats arrive at multiples of the period, so one must fall between the two timeouts.
-    private static boolean isDenied(DetectorTimeouts detector) {
-        long period = detector.heartbeat().toNanos();
-        long suspect = detector.suspect().toNanos();
-        long failure = detector.failure().toNanos();
-        return failure - suspect > 2 * detector.check().toNanos()
-                && suspect / period == (failure + detector.check().toNanos()) / period;
+    private static boolean lacksHeartbeatBetweenTimeouts(DetectorTimeouts detector) {
+        long period = detector.heartbeatPeriod().toNanos();
+        long suspect = detector.suspicionTimeout().toNanos();
+        long failure = detector.failureTimeout().toNanos();
+        return failure - suspect > 2 * detector.checkPeriod().toNanos()
+                && suspect / period == (failure + detector.checkPeriod().toNanos()) / period;
     }
 }

@@ -21,14 +21,15 @@ public record OperationsOutlastPause() implements LintRule {
                         RoundedDurations.mean(asked.service()).compareTo(recovery.pauseTimeout())
                                 > 0)
                 .flatMap(asked ->
-                        broken(
+                        report(
                                 recovery.onPauseTimeout() == OnPauseTimeout.PROCEED
                                         ? "recoveries move entities while clients change them"
                                         : "recoveries are aborted while operations are in flight",
                                 "pauseTimeout %s < %s, the mean service time"
                                         .formatted(
-                                                RoundedDurations.about(recovery.pauseTimeout()),
-                                                RoundedDurations.about(
+                                                RoundedDurations.formatRounded(
+                                                        recovery.pauseTimeout()),
+                                                RoundedDurations.formatRounded(
                                                         RoundedDurations.mean(asked.service()))),
                                 Remedy.atLeast(
                                         "protocol.recovery.pauseTimeout",

@@ -50,7 +50,7 @@ public record PauseTakenForDeath() implements LintRule {
     private record Patience(
             String name,
             Setting setting,
-            Duration span,
+            Duration timeout,
             String heartbeatName,
             Duration heartbeat,
             String consequence,
@@ -68,48 +68,51 @@ public record PauseTakenForDeath() implements LintRule {
             var at = "faults[" + i + "].";
             switch (faults.get(i).fault()) {
                 case Pause(var nodes) when isCoordinator(nodes) ->
-                        unnoticed(written, faults.get(i))
+                        maxUnnoticedPause(written, faults.get(i))
                                 .map(it ->
                                         new Stall(
                                                 it,
                                                 Setting.of(
                                                         written,
                                                         at + "pause",
-                                                        RoundedDurations.about(it))))
+                                                        RoundedDurations.formatRounded(it))))
                                 .ifPresent(ofCoordinator::add);
                 case MemoryPressure(_, _, var pause) ->
                         ofMembers.add(
                                 new Stall(
-                                        Leadership.longest(pause),
+                                        Leadership.upperBound(pause),
                                         Setting.of(written, at + "memory-pressure.pause")));
                 default -> {}
             }
         }
         return Stream.concat(
-                ofCoordinator(written).stream().flatMap(it -> compare(written, it, ofCoordinator)),
-                Stream.concat(ofMembers(written), ofLeaders(written))
-                        .flatMap(it -> compare(written, it, ofMembers)));
+                coordinatorTimeout(written).stream()
+                        .flatMap(it -> checkPauses(written, it, ofCoordinator)),
+                Stream.concat(memberTimeouts(written), leadershipTimeouts(written))
+                        .flatMap(it -> checkPauses(written, it, ofMembers)));
     }
 
     /// All pauses get the remedy of the longest one.
-    private Stream<Contradiction> compare(
+    private Stream<Contradiction> checkPauses(
             ParsedScenario written, Patience patience, List<Stall> stalls) {
         var longest =
                 stalls.stream().map(Stall::length).reduce(Duration.ZERO, RoundedDurations::max);
-        var needed = longest.plus(Margins.gap(written.scenario(), patience.heartbeat()));
+        var needed =
+                longest.plus(Margins.maxHeartbeatGap(written.scenario(), patience.heartbeat()));
         return stalls.stream()
                 .filter(stall ->
-                        stall.length().plus(patience.heartbeat()).compareTo(patience.span()) > 0)
+                        stall.length().plus(patience.heartbeat()).compareTo(patience.timeout()) > 0)
                 .flatMap(stall ->
-                        broken(
+                        report(
                                 patience.consequence(),
                                 "a pause of %s + %s %s > %s %s"
                                         .formatted(
-                                                RoundedDurations.about(stall.length()),
+                                                RoundedDurations.formatRounded(stall.length()),
                                                 patience.heartbeatName(),
-                                                RoundedDurations.about(patience.heartbeat()),
+                                                RoundedDurations.formatRounded(
+                                                        patience.heartbeat()),
                                                 patience.name(),
-                                                RoundedDurations.about(patience.span())),
+                                                RoundedDurations.formatRounded(patience.timeout())),
                                 patience.remedies().apply(needed),
                                 patience.setting(),
                                 stall.setting()));
@@ -121,71 +124,74 @@ public record PauseTakenForDeath() implements LintRule {
     }
 
     /// The longest pause after which the coordinator trusts its own measurements (see `ownPause`).
-    private static Optional<Duration> unnoticed(ParsedScenario written, PlannedFault planned) {
+    private static Optional<Duration> maxUnnoticedPause(
+            ParsedScenario written, PlannedFault planned) {
         Optional<Distribution> length =
                 planned.schedule() instanceof During(var span)
                         ? Optional.of(new Constant(span.to().minus(span.from()).toNanos()))
                         : planned.length();
         var noticed = written.scenario().protocol().suspicion().ownPause().map(OwnPause::longer);
         return length.filter(it -> noticed.filter(from -> it.min() >= from.toNanos()).isEmpty())
-                .map(Leadership::longest)
+                .map(Leadership::upperBound)
                 .map(it -> noticed.filter(from -> from.compareTo(it) < 0).orElse(it));
     }
 
-    private static Optional<Patience> ofCoordinator(ParsedScenario written) {
+    private static Optional<Patience> coordinatorTimeout(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         return protocol.leadership() instanceof Fixed
-                ? detector(written, "when the coordinator resumes, it declares live shards failed")
+                ? detectorTimeout(
+                        written, "when the coordinator resumes, it declares live shards failed")
                 : Optional.empty();
     }
 
-    private static Stream<Patience> ofMembers(ParsedScenario written) {
-        return detector(written, "nodes are declared failed during a GC pause").stream();
+    private static Stream<Patience> memberTimeouts(ParsedScenario written) {
+        return detectorTimeout(written, "nodes are declared failed during a GC pause").stream();
     }
 
-    private static Optional<Patience> detector(ParsedScenario written, String consequence) {
+    private static Optional<Patience> detectorTimeout(ParsedScenario written, String consequence) {
         return DetectorTimeouts.of(written.scenario().protocol())
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .map(detector ->
                         new Patience(
                                 detector.name(written, "failure"),
                                 detector.setting(written, "failure"),
-                                detector.tolerated("failure"),
+                                detector.maxToleratedSilence("failure"),
                                 detector.name(written, "heartbeat"),
-                                detector.heartbeat(),
+                                detector.heartbeatPeriod(),
                                 consequence,
-                                silence -> detector.tolerate("failure", silence)));
+                                silence -> detector.remediesToTolerate("failure", silence)));
     }
 
-    private static Stream<Patience> ofLeaders(ParsedScenario written) {
+    private static Stream<Patience> leadershipTimeouts(ParsedScenario written) {
         return switch (written.scenario().protocol().leadership()) {
             case Fixed _, ViewOrder _ -> Stream.empty();
             case Election election ->
-                    ofLeader(
+                    leaderTimeout(
                             written,
                             "timeout",
-                            Leadership.longest(election.timeout()),
+                            Leadership.upperBound(election.timeout()),
                             "heartbeat",
                             election.heartbeat(),
-                            silence -> tolerate(election, silence));
+                            silence -> remedyToTolerate(election, silence));
             case Lease lease ->
-                    ofLeader(
+                    leaderTimeout(
                             written,
                             "lasts",
                             lease.lasts(),
                             "renew",
                             lease.renew(),
                             silence ->
-                                    tolerate(
+                                    remedyToTolerate(
                                             lease,
-                                            silence.plus(Margins.roundTrip(written.scenario()))));
-            case LowestId(var presence, _) -> ofPresence(written, presence);
-            case RingOrder(var presence, _) -> ofPresence(written, presence);
+                                            silence.plus(
+                                                    Margins.maxRoundTrip(written.scenario()))));
+            case LowestId(var presence, _) -> presenceTimeouts(written, presence);
+            case RingOrder(var presence, _) -> presenceTimeouts(written, presence);
         };
     }
 
-    private static Stream<Patience> ofPresence(ParsedScenario written, Presence presence) {
-        return ofLeader(
+    private static Stream<Patience> presenceTimeouts(ParsedScenario written, Presence presence) {
+        return leaderTimeout(
                 written,
                 "presence.timeout",
                 presence.timeout(),
@@ -194,7 +200,7 @@ public record PauseTakenForDeath() implements LintRule {
                 silence -> Remedy.atLeast(LEADERSHIP + "presence.timeout", silence));
     }
 
-    private static Stream<Patience> ofLeader(
+    private static Stream<Patience> leaderTimeout(
             ParsedScenario written,
             String key,
             Duration span,
@@ -213,7 +219,7 @@ public record PauseTakenForDeath() implements LintRule {
     }
 
     /// The leader must not resign either. The first tick of a timeout may be nearly over.
-    private static Remedy tolerate(Election election, Duration silence) {
+    private static Remedy remedyToTolerate(Election election, Duration silence) {
         var least = silence.plus(election.tick().orElse(Duration.ZERO));
         return election.resign().stream()
                 .filter(resign -> resign.compareTo(least) < 0)
@@ -224,7 +230,7 @@ public record PauseTakenForDeath() implements LintRule {
     }
 
     /// Keeps the margin by which the lease expires earlier for its holder than in the store.
-    private static Remedy tolerate(Lease lease, Duration silence) {
+    private static Remedy remedyToTolerate(Lease lease, Duration silence) {
         var early =
                 RoundedDurations.max(
                         Duration.ZERO, lease.lasts().minus(lease.valid().orElse(lease.lasts())));

@@ -44,27 +44,30 @@ final class PermanentLosses {
         var named = new HashSet<Integer>();
         for (int i = 0; i < scenario.faults().size(); i++) {
             var planned = scenario.faults().get(i);
-            if (planned.fault() instanceof Crash crash && isForGood(planned, scenario)) {
-                int lost = lost(crash, scenario.topology(), named);
+            if (planned.fault() instanceof Crash crash && isPermanent(planned, scenario)) {
+                int lost = minNodesLost(crash, scenario.topology(), named);
                 var path = "faults[" + i + "].crash";
-                begin(planned).ifPresent(at -> losses.add(new Loss(at, lost, path)));
+                startTime(planned).ifPresent(at -> losses.add(new Loss(at, lost, path)));
             }
         }
         return losses;
     }
 
     /// Whether a crash has no end, or gets its node declared failed and only a recovery heals that.
-    private static boolean isForGood(PlannedFault planned, Scenario scenario) {
+    private static boolean isPermanent(PlannedFault planned, Scenario scenario) {
         var length = length(planned);
         return length.isEmpty()
                 || scenario.protocol().suspicion().healing() == Healing.BY_RECOVERY
-                        && DetectorTimeouts.alone(scenario.protocol())
-                                .map(it -> it.failure().plus(it.check()).plus(it.heartbeat()))
+                        && DetectorTimeouts.ofHeartbeatOnly(scenario.protocol())
+                                .map(it ->
+                                        it.failureTimeout()
+                                                .plus(it.checkPeriod())
+                                                .plus(it.heartbeatPeriod()))
                                 .filter(certain -> length.get().compareTo(certain) > 0)
                                 .isPresent();
     }
 
-    private static Optional<Duration> begin(PlannedFault planned) {
+    private static Optional<Duration> startTime(PlannedFault planned) {
         return switch (planned.schedule()) {
             case At(var at) when planned.jitter().isEmpty() -> Optional.of(at);
             case During(var span) when planned.jitter().isEmpty() -> Optional.of(span.from());
@@ -82,20 +85,20 @@ final class PermanentLosses {
     /// The minimum number of nodes that a crash takes down.
     ///
     /// @param before the nodes that earlier crashes named; a node is lost only once
-    private static int lost(Crash crash, Topology topology, Set<Integer> before) {
+    private static int minNodesLost(Crash crash, Topology topology, Set<Integer> before) {
         var named =
                 Stream.concat(
                                 crash.partitions().stream().map(topology::nodeIndexOf),
-                                isPlain(crash.nodes())
+                                isPlainNodeSelector(crash.nodes())
                                                 && crash.nodes().mode().orElse(Mode.ALL) == Mode.ALL
                                         ? crash.nodes().nodes().stream().map(topology::indexOf)
                                         : Stream.empty())
                         .filter(before::add)
                         .toList();
-        return Math.max(named.size(), chosen(crash.nodes(), topology));
+        return Math.max(named.size(), minNodesSelected(crash.nodes(), topology));
     }
 
-    private static boolean isPlain(Selector nodes) {
+    private static boolean isPlainNodeSelector(Selector nodes) {
         return nodes.partitions().isEmpty()
                 && nodes.regions().isEmpty()
                 && nodes.zones().isEmpty()
@@ -105,8 +108,8 @@ final class PermanentLosses {
                 && !nodes.nodes().contains(Topology.COORDINATOR);
     }
 
-    private static int chosen(Selector nodes, Topology topology) {
-        if (!isPlain(nodes) || nodes.isEmpty()) {
+    private static int minNodesSelected(Selector nodes, Topology topology) {
+        if (!isPlainNodeSelector(nodes) || nodes.isEmpty()) {
             return 0;
         }
         int all = nodes.nodes().isEmpty() ? topology.nodeIds().size() : nodes.nodes().size();
@@ -119,7 +122,7 @@ final class PermanentLosses {
     }
 
     /// Merges the losses that occur within a time span after the first one.
-    static Optional<Loss> together(List<Loss> losses, Duration span) {
+    static Optional<Loss> mergeWithin(List<Loss> losses, Duration span) {
         return losses.stream()
                 .map(Loss::at)
                 .min(Duration::compareTo)
@@ -137,7 +140,7 @@ final class PermanentLosses {
     }
 
     /// A larger cluster with as many shards on each node as before.
-    static Remedy grown(Topology topology, int nodes) {
+    static Remedy growCluster(Topology topology, int nodes) {
         int each = Math.max(1, topology.partitions() / topology.nodeIds().size());
         var partitions =
                 Remedy.set("topology.partitions", Math.max(topology.partitions(), nodes * each));

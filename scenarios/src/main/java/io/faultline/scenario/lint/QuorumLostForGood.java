@@ -45,28 +45,30 @@ public record QuorumLostForGood() implements LintRule {
         }
         int total = scenario.topology().partitions();
         int needed = protocol.quorum().needed(total);
-        return (protocol.detector().isPresent() ? crashes(scenario) : reports(scenario))
+        return (protocol.detector().isPresent()
+                        ? lossFromCrashes(scenario)
+                        : lossFromReports(scenario))
                 .filter(loss -> total - loss.count() < needed).stream()
-                        .flatMap(loss -> broken(written, loss, total, needed));
+                        .flatMap(loss -> report(written, loss, total, needed));
     }
 
-    private Stream<Contradiction> broken(ParsedScenario written, Loss loss, int total, int needed) {
+    private Stream<Contradiction> report(ParsedScenario written, Loss loss, int total, int needed) {
         var topology = written.scenario().topology();
-        return broken(
+        return report(
                 "failed shards are never recovered unless an operator intervenes",
                 "%s shards - %s that fail together = %s < %s needed for a quorum"
                         .formatted(total, loss.count(), total - loss.count(), needed),
-                PermanentLosses.grown(
+                PermanentLosses.growCluster(
                         topology,
                         Math.ceilDiv(
-                                enough(written.scenario(), loss.count()),
+                                shardsNeededToSurvive(written.scenario(), loss.count()),
                                 Math.max(1, partitionsOnNode(topology)))),
                 Setting.of(written, "topology.partitions"),
                 Setting.of(written, "protocol.quorum"),
                 Setting.of(written, loss.path(), loss.count() + " shards"));
     }
 
-    private static int enough(Scenario scenario, int lost) {
+    private static int shardsNeededToSurvive(Scenario scenario, int lost) {
         return IntStream.iterate(scenario.topology().partitions(), total -> total + 1)
                 .limit(Topology.MAX_PARTITIONS)
                 .filter(total -> total - lost >= scenario.protocol().quorum().needed(total))
@@ -75,13 +77,13 @@ public record QuorumLostForGood() implements LintRule {
     }
 
     /// The shards that crash permanently before the first of them is declared failed.
-    private static Optional<Loss> crashes(Scenario scenario) {
-        return DetectorTimeouts.alone(scenario.protocol())
+    private static Optional<Loss> lossFromCrashes(Scenario scenario) {
+        return DetectorTimeouts.ofHeartbeatOnly(scenario.protocol())
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .flatMap(detector ->
-                        PermanentLosses.together(
+                        PermanentLosses.mergeWithin(
                                 PermanentLosses.ofCrashes(scenario),
-                                detector.failure().minus(detector.heartbeat())))
+                                detector.failureTimeout().minus(detector.heartbeatPeriod())))
                 .map(loss -> loss.times(partitionsOnNode(scenario.topology())));
     }
 
@@ -90,7 +92,7 @@ public record QuorumLostForGood() implements LintRule {
     }
 
     /// The shards that scripted reports make suspected before the first of them is confirmed.
-    private static Optional<Loss> reports(Scenario scenario) {
+    private static Optional<Loss> lossFromReports(Scenario scenario) {
         var suspicion = scenario.protocol().suspicion();
         boolean isOnlyReported =
                 scenario.protocol().barrier().isEmpty()
@@ -119,6 +121,6 @@ public record QuorumLostForGood() implements LintRule {
                 }
             }
         }
-        return PermanentLosses.together(losses, suspicion.confirm());
+        return PermanentLosses.mergeWithin(losses, suspicion.confirm());
     }
 }

@@ -29,12 +29,12 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
                 .filter(_ -> moves)
                 .flatMap(detector ->
                         Stream.concat(
-                                inheritance(written, detector, recovery),
-                                backlog(written, detector, recovery)));
+                                checkEntityTakeover(written, detector, recovery),
+                                checkRetryBacklog(written, detector, recovery)));
     }
 
     /// Checks the time that surviving shards need to ingest the failed shard's entities.
-    private Stream<Contradiction> inheritance(
+    private Stream<Contradiction> checkEntityTakeover(
             ParsedScenario written, DetectorTimeouts detector, RecoverySettings recovery) {
         var topology = written.scenario().topology();
         int survivors = topology.partitions() - 1;
@@ -46,38 +46,40 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
         int share = topology.entities() / heirs;
         var sending =
                 transfer.moving(topology.entities())
-                        .minus(ingest(transfer.ingest(), topology.entities()));
-        var work = ingest(transfer.ingest(), share).minus(sending);
-        if (work.compareTo(detector.failure()) <= 0) {
+                        .minus(ingestTime(transfer.ingest(), topology.entities()));
+        var work = ingestTime(transfer.ingest(), share).minus(sending);
+        if (work.compareTo(detector.failureTimeout()) <= 0) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "during a recovery, the shards that ingest the entities miss so many heartbeats"
                         + " that they are declared failed too",
                 "ingest %s · %s entities for each of %s receiving shards = %s > %s %s"
                         .formatted(
-                                RoundedDurations.about(transfer.ingest()),
+                                RoundedDurations.formatRounded(transfer.ingest()),
                                 share,
                                 heirs,
-                                RoundedDurations.about(work),
+                                RoundedDurations.formatRounded(work),
                                 detector.name(written, "failure"),
-                                RoundedDurations.about(detector.failure())),
-                detector.tolerate(
+                                RoundedDurations.formatRounded(detector.failureTimeout())),
+                detector.remediesToTolerate(
                         "failure",
-                        ingest(transfer.ingest(), share + 1)
-                                .plus(Margins.gap(written.scenario(), detector.heartbeat()))),
+                        ingestTime(transfer.ingest(), share + 1)
+                                .plus(
+                                        Margins.maxHeartbeatGap(
+                                                written.scenario(), detector.heartbeatPeriod()))),
                 detector.setting(written, "failure"),
                 Setting.of(written, "protocol.recovery.transfer.ingest"),
                 Setting.of(written, "protocol.recovery.spread", heirs + " receiving shards"),
                 Setting.of(written, "topology.entities"));
     }
 
-    private static Duration ingest(Duration one, int entities) {
+    private static Duration ingestTime(Duration one, int entities) {
         return one.multipliedBy(entities);
     }
 
     /// Checks the time to serve the retries of requests that were rejected during the recovery.
-    private Stream<Contradiction> backlog(
+    private Stream<Contradiction> checkRetryBacklog(
             ParsedScenario written, DetectorTimeouts detector, RecoverySettings recovery) {
         var scenario = written.scenario();
         return scenario.workload().stream()
@@ -85,10 +87,10 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
                         asked.onReject() instanceof Retry
                                 && asked.workers().isEmpty()
                                 && asked.discipline() == Discipline.QUEUE)
-                .flatMap(asked -> backlog(written, scenario, detector, recovery, asked));
+                .flatMap(asked -> checkRetryBacklog(written, scenario, detector, recovery, asked));
     }
 
-    private Stream<Contradiction> backlog(
+    private Stream<Contradiction> checkRetryBacklog(
             ParsedScenario written,
             Scenario scenario,
             DetectorTimeouts detector,
@@ -108,23 +110,24 @@ public record RecoveryDelaysHeartbeats() implements LintRule {
         double onNode = (double) topology.partitions() / topology.nodeIds().size();
         double busy = asked.rate().perSecond() * asked.service().mean() / 1e9 * onNode;
         var work = Duration.ofNanos(Math.round(pause.toNanos() * busy));
-        var silence = work.plus(detector.heartbeat());
-        if (silence.compareTo(detector.failure()) <= 0) {
+        var silence = work.plus(detector.heartbeatPeriod());
+        if (silence.compareTo(detector.failureTimeout()) <= 0) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "after a recovery, clients retry all rejected requests, and heartbeats queue behind"
                         + " them until healthy shards are declared failed",
                 "a pause of %s · rate %s · service %s + heartbeat %s = %s > %s %s"
                         .formatted(
-                                RoundedDurations.about(pause),
+                                RoundedDurations.formatRounded(pause),
                                 Setting.of(written, "workload.rate").value(),
-                                RoundedDurations.about(RoundedDurations.mean(asked.service())),
-                                RoundedDurations.about(detector.heartbeat()),
-                                RoundedDurations.about(silence),
+                                RoundedDurations.formatRounded(
+                                        RoundedDurations.mean(asked.service())),
+                                RoundedDurations.formatRounded(detector.heartbeatPeriod()),
+                                RoundedDurations.formatRounded(silence),
                                 detector.name(written, "failure"),
-                                RoundedDurations.about(detector.failure())),
-                detector.tolerate("failure", silence.multipliedBy(2)),
+                                RoundedDurations.formatRounded(detector.failureTimeout())),
+                detector.remediesToTolerate("failure", silence.multipliedBy(2)),
                 detector.setting(written, "failure"),
                 detector.setting(written, "heartbeat"),
                 Setting.of(written, "workload.rate"),

@@ -45,7 +45,8 @@ public record Remedy(List<Change> changes) {
     }
 
     static Remedy atLeast(String path, Duration least) {
-        return bounded(path, RoundedDurations.atLeast(least), new Bound(least.toNanos(), true));
+        return bounded(
+                path, RoundedDurations.formatRoundedUp(least), new Bound(least.toNanos(), true));
     }
 
     /// A random timeout that begins at a minimum, and is as wide in proportion as the current one.
@@ -56,12 +57,13 @@ public record Remedy(List<Change> changes) {
         return bounded(
                 path,
                 Durations.print(begin)
-                        + (end.equals(begin) ? "" : ".." + RoundedDurations.atLeast(end)),
+                        + (end.equals(begin) ? "" : ".." + RoundedDurations.formatRoundedUp(end)),
                 new Bound(least.toNanos(), true));
     }
 
     static Remedy atMost(String path, Duration most) {
-        return bounded(path, RoundedDurations.atMost(most), new Bound(most.toNanos(), false));
+        return bounded(
+                path, RoundedDurations.formatRoundedDown(most), new Bound(most.toNanos(), false));
     }
 
     private static Remedy bounded(String path, String value, Bound bound) {
@@ -86,7 +88,7 @@ public record Remedy(List<Change> changes) {
     }
 
     /// As in `set protocol.detector.failure to 12s and remove protocol.suspicion.strikes`.
-    public String sentence() {
+    public String description() {
         return values().entrySet().stream()
                 .map(change ->
                         change.getValue()

@@ -24,19 +24,22 @@ final class RemedyVerifier {
     private record Proposal(String subject, Remedy remedy) {}
 
     private final ParsedScenario written;
-    private final Set<String> existing;
-    private final Map<Proposal, Optional<Remedy>> verified = new HashMap<>(); // never iterated
+    private final Set<String> existingSubjects;
+    private final Map<Proposal, Optional<Remedy>> verifiedByProposal =
+            new HashMap<>(); // never iterated
 
     /// @param found all contradictions of the file
     RemedyVerifier(ParsedScenario written, List<Contradiction> found) {
         this.written = written;
-        this.existing = found.stream().map(RemedyVerifier::subject).collect(Collectors.toSet());
+        this.existingSubjects =
+                found.stream().map(RemedyVerifier::subject).collect(Collectors.toSet());
     }
 
-    List<Remedy> of(Contradiction found) {
+    List<Remedy> verifiedRemedies(Contradiction found) {
         return found.remedies().stream()
                 .map(remedy -> new Proposal(subject(found), remedy))
-                .flatMap(proposal -> verified.computeIfAbsent(proposal, this::verify).stream())
+                .flatMap(proposal ->
+                        verifiedByProposal.computeIfAbsent(proposal, this::verify).stream())
                 .distinct()
                 .toList();
     }
@@ -48,21 +51,21 @@ final class RemedyVerifier {
 
     private Optional<Remedy> verify(Proposal proposal) {
         var all = Remedy.NONE;
-        var step = restated(proposal.remedy(), written);
+        var step = toSourceSettings(proposal.remedy(), written);
         for (int round = 0; round < MAX_ROUNDS && step.isPresent(); round++) {
             all = all.and(step.get());
-            for (var parameter : written.unusedAfter(all.values())) {
+            for (var parameter : written.unusedParametersAfter(all.values())) {
                 all = all.and(Remedy.remove(parameter));
             }
-            var changed = applied(all);
+            var changed = applyRemedy(all);
             if (changed.isEmpty()) {
                 break;
             }
             var open =
-                    LintRule.violations(changed.get()).stream()
+                    LintRule.unverifiedContradictions(changed.get()).stream()
                             .filter(found ->
                                     subject(found).equals(proposal.subject())
-                                            || !existing.contains(subject(found)))
+                                            || !existingSubjects.contains(subject(found)))
                             .findFirst();
             if (open.isEmpty()) {
                 return Optional.of(all);
@@ -71,15 +74,15 @@ final class RemedyVerifier {
             step =
                     open.get().remedies().stream()
                             .filter(_ -> !proposal.remedy().lowersAnything())
-                            .flatMap(next -> restated(next, changed.get()).stream())
+                            .flatMap(next -> toSourceSettings(next, changed.get()).stream())
                             .findFirst();
         }
         return Optional.empty();
     }
 
-    private Optional<ParsedScenario> applied(Remedy remedy) {
+    private Optional<ParsedScenario> applyRemedy(Remedy remedy) {
         try {
-            return Optional.of(written.with(remedy.values()));
+            return Optional.of(written.withChanges(remedy.values()));
         } catch (ScenarioException _) {
             return Optional.empty();
         }
@@ -87,7 +90,7 @@ final class RemedyVerifier {
 
     /// The same changes, made to the system's settings or the parameters that the model's settings
     /// come from. Empty if the system has no such configuration.
-    private static Optional<Remedy> restated(Remedy remedy, ParsedScenario written) {
+    private static Optional<Remedy> toSourceSettings(Remedy remedy, ParsedScenario written) {
         var system = written.system();
         Map<String, ParameterValue> solved = Map.of();
         var own = Remedy.NONE;
@@ -116,14 +119,14 @@ final class RemedyVerifier {
             all =
                     all.and(
                             Remedy.set(
-                                    nameIn(written, name),
+                                    qualifiedName(written, name),
                                     system.get().text(name, setting.getValue())));
         }
         return Optional.of(all.and(own)).filter(it -> !it.changes().isEmpty());
     }
 
     /// The name of a setting of the system, qualified if a parameter of the scenario hides it.
-    static String nameIn(ParsedScenario written, String name) {
+    static String qualifiedName(ParsedScenario written, String name) {
         return written.systemSetting(name).isPresent() ? name : "protocol.preset." + name;
     }
 }

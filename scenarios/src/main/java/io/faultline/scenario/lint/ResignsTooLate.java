@@ -17,42 +17,45 @@ import java.util.stream.Stream;
 public record ResignsTooLate() implements LintRule {
 
     /// With two members, the remaining one is not a majority and cannot elect a successor.
-    private static final int LEAST = 3;
+    private static final int MIN_MEMBERS = 3;
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().leadership() instanceof Election election
-                        && written.scenario().topology().nodeIds().size() >= LEAST
+                        && written.scenario().topology().nodeIds().size() >= MIN_MEMBERS
                 ? check(written, election)
                 : Stream.empty();
     }
 
     private Stream<Contradiction> check(ParsedScenario written, Election election) {
         var loyalty = election.loyalty().orElse(Duration.ZERO);
-        var patience = Leadership.longest(election.timeout());
+        var patience = Leadership.upperBound(election.timeout());
         var key = loyalty.compareTo(patience) > 0 ? "loyalty" : "timeout";
         var latest = loyalty.compareTo(patience) > 0 ? loyalty : patience;
         return election.resign().stream()
                 .filter(resign -> resign.compareTo(latest) > 0)
                 .flatMap(resign ->
-                        broken(
+                        report(
                                 "an isolated leader keeps leading for up to %s alongside its successor"
                                         .formatted(
-                                                RoundedDurations.about(
-                                                        resign.minus(earliest(election)))),
+                                                RoundedDurations.formatRounded(
+                                                        resign.minus(
+                                                                earliestElectionDelay(election)))),
                                 "resign %s > %s %s, after which the others elect another leader"
                                         .formatted(
-                                                RoundedDurations.about(resign),
+                                                RoundedDurations.formatRounded(resign),
                                                 key,
-                                                RoundedDurations.about(latest)),
-                                Remedy.atMost("protocol.leadership.resign", earliest(election)),
+                                                RoundedDurations.formatRounded(latest)),
+                                Remedy.atMost(
+                                        "protocol.leadership.resign",
+                                        earliestElectionDelay(election)),
                                 Setting.of(written, "protocol.leadership.resign"),
                                 Setting.of(written, "protocol.leadership." + key)));
     }
 
-    private static Duration earliest(Election election) {
+    private static Duration earliestElectionDelay(Election election) {
         var loyalty = election.loyalty().orElse(Duration.ZERO);
-        var patience = RoundedDurations.least(election.timeout());
+        var patience = RoundedDurations.minimum(election.timeout());
         return loyalty.compareTo(patience) > 0 ? loyalty : patience;
     }
 }

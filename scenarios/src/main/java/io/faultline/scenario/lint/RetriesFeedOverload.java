@@ -28,19 +28,19 @@ public record RetriesFeedOverload() implements LintRule {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /// The tolerance for floating-point error in a number of retries.
-    private static final double ROUNDING = 1e-5;
+    private static final double ROUNDING_TOLERANCE = 1e-5;
 
-    private static final int MANY = 100;
+    private static final int MAX_RETRIES_WITHOUT_BACKOFF = 100;
 
     /// From this utilization on, even a retry budget of 10% is too much.
-    private static final double BUSY_WITH_BUDGET = 0.9;
+    private static final double RETRY_BUDGET_UTILIZATION_LIMIT = 0.9;
 
     /// The offered load while all requests time out.
     ///
     /// @param load the load as a fraction of the workers' capacity
-    /// @param after the queue delay that triggers the storm
-    /// @param words the formula of the load, for the message
-    private record Storm(double load, Duration after, String words) {}
+    /// @param triggerDelay the queue delay that triggers the storm
+    /// @param description the formula of the load, for the message
+    private record Storm(double load, Duration triggerDelay, String description) {}
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
@@ -62,9 +62,10 @@ public record RetriesFeedOverload() implements LintRule {
         }
         var storm =
                 clients.users().isPresent()
-                        ? Optional.of(ofUsers(clients.users().get(), asked, clients, service))
-                        : ofRequests(written, busy, clients);
-        if (storm.filter(it -> Math.min(it.load(), mostAtOnce(asked, clients, service)) >= 1)
+                        ? Optional.of(
+                                closedLoopStorm(clients.users().get(), asked, clients, service))
+                        : openLoopStorm(written, busy, clients);
+        if (storm.filter(it -> Math.min(it.load(), maxBulkheadLoad(asked, clients, service)) >= 1)
                 .isEmpty()) {
             return Stream.empty();
         }
@@ -78,11 +79,11 @@ public record RetriesFeedOverload() implements LintRule {
                                 "workload.workers.count"));
         clients.users().ifPresent(_ -> settings.add(2, "workload.clients.users"));
         clients.backoff().ifPresent(_ -> settings.add(2, "workload.clients.backoff"));
-        return broken(
+        return report(
                 "once a backlog exceeds %s, clients retry the queued requests and it never drains"
-                        .formatted(RoundedDurations.about(storm.get().after())),
+                        .formatted(RoundedDurations.formatRounded(storm.get().triggerDelay())),
                 "%s = %s %% of the workers' capacity"
-                        .formatted(storm.get().words(), Math.round(100 * storm.get().load())),
+                        .formatted(storm.get().description(), Math.round(100 * storm.get().load())),
                 remedies(written, workers, busy, service, clients),
                 settings.stream().map(path -> Setting.of(written, path)).toArray(Setting[]::new));
     }
@@ -103,10 +104,10 @@ public record RetriesFeedOverload() implements LintRule {
                                 "{ count: %s, queue: %s }".formatted(workers.count(), length))
                         : Remedy.set("workload.workers.queue", length);
         var budget = Remedy.set("workload.clients.budget", "10%");
-        if (busy >= BUSY_WITH_BUDGET) {
+        if (busy >= RETRY_BUDGET_UTILIZATION_LIMIT) {
             return List.of(queue);
         }
-        return clients.backoff().isEmpty() && clients.retries() > MANY
+        return clients.backoff().isEmpty() && clients.retries() > MAX_RETRIES_WITHOUT_BACKOFF
                 ? List.of(budget)
                 : List.of(queue, budget);
     }
@@ -124,7 +125,7 @@ public record RetriesFeedOverload() implements LintRule {
     }
 
     /// The highest load that the clients' bulkhead allows.
-    private static double mostAtOnce(Workload asked, ClientSettings clients, double service) {
+    private static double maxBulkheadLoad(Workload asked, ClientSettings clients, double service) {
         return clients.bulkhead()
                 .map(most ->
                         most
@@ -136,7 +137,7 @@ public record RetriesFeedOverload() implements LintRule {
 
     /// The storm of an open-loop workload, in which each arriving request is retried. The first few
     /// retries may be enough, if they fit into the run.
-    private static Optional<Storm> ofRequests(
+    private static Optional<Storm> openLoopStorm(
             ParsedScenario written, double busy, ClientSettings clients) {
         if (clients.budget().isPresent()) {
             double again = Math.min(clients.retries(), clients.budget().get().share().value());
@@ -144,41 +145,41 @@ public record RetriesFeedOverload() implements LintRule {
                     new Storm(
                             busy * (1 + again),
                             clients.timeout(),
-                            arrivals(written) + " · (1 + budget %s)".formatted(again)));
+                            describeArrivals(written) + " · (1 + budget %s)".formatted(again)));
         }
-        int needed = (int) Math.ceil(1 / busy - 1 - ROUNDING);
+        int needed = (int) Math.ceil(1 / busy - 1 - ROUNDING_TOLERANCE);
         long end = written.scenario().phases().end().nanos();
-        if (needed > clients.retries() || takes(clients, needed) > end) {
+        if (needed > clients.retries() || timeForRetries(clients, needed) > end) {
             return Optional.empty();
         }
-        boolean areAllMade = takes(clients, clients.retries()) <= end;
+        boolean areAllMade = timeForRetries(clients, clients.retries()) <= end;
         int made = areAllMade ? clients.retries() : needed;
         return Optional.of(
                 new Storm(
                         busy * (1 + made),
-                        Duration.ofNanos(Math.round(takes(clients, needed))),
-                        arrivals(written)
+                        Duration.ofNanos(Math.round(timeForRetries(clients, needed))),
+                        describeArrivals(written)
                                 + (areAllMade
                                         ? " · (1 + retries %s)".formatted(made)
                                         : " · (1 + %s of retries %s)"
                                                 .formatted(made, clients.retries()))));
     }
 
-    private static String arrivals(ParsedScenario written) {
+    private static String describeArrivals(ParsedScenario written) {
         return "rate %s · service %s"
                 .formatted(
                         Setting.of(written, "workload.rate").value(),
-                        RoundedDurations.about(
+                        RoundedDurations.formatRounded(
                                 RoundedDurations.mean(
                                         written.scenario().workload().get().service())));
     }
 
     /// The storm of a closed-loop workload: each user sends, retries, gives up, thinks and repeats.
-    private static Storm ofUsers(
+    private static Storm closedLoopStorm(
             int users, Workload asked, ClientSettings clients, double service) {
         double questions = 1.0 + clients.retries();
         double takes =
-                takes(clients, clients.retries())
+                timeForRetries(clients, clients.retries())
                         + clients.timeout().toNanos()
                         + users / asked.rate().perSecond() * NANOS_PER_SECOND;
         return new Storm(
@@ -189,11 +190,11 @@ public record RetriesFeedOverload() implements LintRule {
                         "%s users at %.3g requests per second · service %s",
                         users,
                         questions / takes * NANOS_PER_SECOND,
-                        RoundedDurations.about(RoundedDurations.mean(asked.service()))));
+                        RoundedDurations.formatRounded(RoundedDurations.mean(asked.service()))));
     }
 
     /// The time that a client without responses takes to send a number of retries.
-    private static double takes(ClientSettings clients, int retries) {
+    private static double timeForRetries(ClientSettings clients, int retries) {
         return retries * (double) clients.timeout().toNanos()
                 + clients.backoff().map(backoff -> backoff.totalNanos(retries)).orElse(0.0);
     }

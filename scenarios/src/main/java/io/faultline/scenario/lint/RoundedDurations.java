@@ -15,17 +15,17 @@ final class RoundedDurations {
     private RoundedDurations() {}
 
     /// With three significant digits: `1.27s`.
-    static String about(Duration span) {
+    static String formatRounded(Duration span) {
         return Durations.print(rounded(span, 3, RoundingMode.HALF_UP));
     }
 
     /// Rounded up to two significant digits: `1.3s`.
-    static String atLeast(Duration span) {
+    static String formatRoundedUp(Duration span) {
         return Durations.print(roundedUp(span));
     }
 
     /// Rounded down to two significant digits.
-    static String atMost(Duration span) {
+    static String formatRoundedDown(Duration span) {
         return Durations.print(rounded(span, 2, RoundingMode.DOWN));
     }
 
@@ -49,7 +49,7 @@ final class RoundedDurations {
         return Duration.ofNanos(Distribution.spanOf(span.mean()));
     }
 
-    static Duration least(Distribution span) {
+    static Duration minimum(Distribution span) {
         return Duration.ofNanos(Distribution.spanOf(span.min()));
     }
 }

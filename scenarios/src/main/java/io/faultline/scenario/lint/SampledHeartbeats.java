@@ -19,11 +19,11 @@ import java.util.function.Supplier;
 /// suspicions without running a simulation.
 ///
 /// @param period the heartbeat interval, in nanoseconds
-/// @param senders the heartbeats of each sender, in order of arrival
-record SampledHeartbeats(long period, List<List<Beat>> senders) {
+/// @param beatsBySender the heartbeats of each sender, in order of arrival
+record SampledHeartbeats(long period, List<List<Beat>> beatsBySender) {
 
     /// Heartbeats per sender: enough in total to see events with a rate of one in several thousand.
-    private static final int DRAWN = 1000;
+    private static final int HEARTBEATS_PER_SENDER = 1000;
 
     private static final int SENDERS = 50;
 
@@ -31,9 +31,9 @@ record SampledHeartbeats(long period, List<List<Beat>> senders) {
     /// the detector's checks may be in phase with them.
     ///
     /// @param number the sequence number, from 0
-    /// @param sent the send time, in nanoseconds
-    /// @param at the arrival time
-    record Beat(int number, long sent, long at) {}
+    /// @param sentAt the send time, in nanoseconds
+    /// @param arrivedAt the arrival time
+    record Beat(int number, long sentAt, long arrivedAt) {}
 
     /// @param from the senders' node
     /// @param to the receiver's node
@@ -51,14 +51,14 @@ record SampledHeartbeats(long period, List<List<Beat>> senders) {
             long start =
                     topology.startJitter().sampleNanos(begin) + (long) (phase * period.toNanos());
             var beats = new ArrayList<Beat>();
-            for (int i = 0; i < DRAWN; i++) {
+            for (int i = 0; i < HEARTBEATS_PER_SENDER; i++) {
                 long sent = start + i * period.toNanos();
                 long delay = latency.sampleNanos(onTheWay) + network.jitter().sampleNanos(later);
                 if (!fate.nextBoolean(network.loss().value())) {
                     beats.add(new Beat(i, sent, sent + delay));
                 }
             }
-            beats.sort(Comparator.comparingLong(Beat::at));
+            beats.sort(Comparator.comparingLong(Beat::arrivedAt));
             senders.add(beats);
         }
         return new SampledHeartbeats(period.toNanos(), senders);
@@ -80,33 +80,34 @@ record SampledHeartbeats(long period, List<List<Beat>> senders) {
     ///
     /// @param tolerance creates the detector state for each sender
     /// @param check the interval between the detector's checks; 0 for continuous checking
-    double suspicious(Supplier<Tolerance> tolerance, Duration check) {
-        return senders.stream()
-                        .mapToInt(beats -> suspicions(beats, tolerance.get(), check.toNanos()))
+    double suspicionRate(Supplier<Tolerance> tolerance, Duration check) {
+        return beatsBySender.stream()
+                        .mapToInt(beats -> countSuspicions(beats, tolerance.get(), check.toNanos()))
                         .sum()
-                / (double) (SENDERS * DRAWN);
+                / (double) (SENDERS * HEARTBEATS_PER_SENDER);
     }
 
-    private static int suspicions(List<Beat> beats, Tolerance tolerance, long check) {
+    private static int countSuspicions(List<Beat> beats, Tolerance tolerance, long check) {
         int suspicions = 0;
-        long last = beats.isEmpty() ? 0 : beats.getFirst().at();
+        long last = beats.isEmpty() ? 0 : beats.getFirst().arrivedAt();
         tolerance.begin(last);
         for (var beat : beats) {
             long suspicious = last + tolerance.suspicion();
             long noticed = check == 0 ? suspicious : Math.ceilDiv(suspicious, check) * check;
-            suspicions += noticed < beat.at() ? 1 : 0;
-            tolerance.heard(beat.at(), beat.number(), beat.sent());
-            last = beat.at();
+            suspicions += noticed < beat.arrivedAt() ? 1 : 0;
+            tolerance.heard(beat.arrivedAt(), beat.number(), beat.sentAt());
+            last = beat.arrivedAt();
         }
         return suspicions;
     }
 
     /// The longest gap between two consecutive arrivals from one sender.
-    Duration longest() {
+    Duration longestGap() {
         long longest = 0;
-        for (var beats : senders) {
+        for (var beats : beatsBySender) {
             for (int i = 1; i < beats.size(); i++) {
-                longest = Math.max(longest, beats.get(i).at() - beats.get(i - 1).at());
+                longest =
+                        Math.max(longest, beats.get(i).arrivedAt() - beats.get(i - 1).arrivedAt());
             }
         }
         return Duration.ofNanos(longest);

@@ -24,14 +24,14 @@ public record StartsAfterEnd() implements LintRule {
 
     private Stream<Contradiction> check(ParsedScenario written, Programs programs, String name) {
         var scenario = written.scenario();
-        return programs.lateStart(name, scenario.phases()).stream()
+        return programs.lateStartReason(name, scenario.phases()).stream()
                 .flatMap(reason ->
-                        broken(
+                        report(
                                 name + " never starts",
                                 reason,
                                 Remedy.atLeast(
                                         "phases.quiet",
-                                        programs.starts(name)
+                                        programs.startDelay(name)
                                                 .orElseThrow()
                                                 .minus(scenario.phases().chaos())
                                                 .plus(TIME_TO_RUN)),

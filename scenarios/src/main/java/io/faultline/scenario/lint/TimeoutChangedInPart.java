@@ -35,18 +35,18 @@ public record TimeoutChangedInPart() implements LintRule {
     /// @param parameter the timeout of the real system
     private Stream<Contradiction> check(ParsedScenario written, String preset, String parameter) {
         var following = new LinkedHashMap<>(Presets.formulas(preset));
-        following.values().removeIf(formula -> !formula.goesBy(parameter));
+        following.values().removeIf(formula -> !formula.refersTo(parameter));
         var itself =
                 following.keySet().stream()
                         .filter(path -> slope(following.get(path), preset, parameter) == 1)
                         .findFirst();
-        var changed = itself.filter(path -> !isOfPreset(written, path));
+        var changed = itself.filter(path -> !comesFromPreset(written, path));
         var value = changed.flatMap(path -> value(written, path));
         if (value.isEmpty()) {
             return Stream.empty();
         }
         var timeout =
-                timeout(
+                impliedTimeout(
                         following.get(changed.get()),
                         Presets.withDefaults(preset, written.settings()),
                         parameter,
@@ -56,15 +56,19 @@ public record TimeoutChangedInPart() implements LintRule {
         var parameters = Presets.withDefaults(preset, given);
         var left =
                 following.keySet().stream()
-                        .filter(path -> isOfPreset(written, path))
+                        .filter(path -> comesFromPreset(written, path))
                         .filter(path ->
                                 !written.places()
                                         .value(PROTOCOL + path)
-                                        .equals(Optional.of(following.get(path).fill(parameters))))
+                                        .equals(
+                                                Optional.of(
+                                                        following
+                                                                .get(path)
+                                                                .evaluateToText(parameters))))
                         .toList();
         return left.isEmpty()
                 ? Stream.empty()
-                : broken(
+                : report(
                         "the run does not match any real %s, where one %s determines all these settings"
                                 .formatted(preset, parameter),
                         "%s %s, implied by %s, gives %s %s, not %s"
@@ -73,15 +77,15 @@ public record TimeoutChangedInPart() implements LintRule {
                                         timeout.text(),
                                         changed.get(),
                                         left.getFirst(),
-                                        following.get(left.getFirst()).fill(parameters),
+                                        following.get(left.getFirst()).evaluateToText(parameters),
                                         Setting.of(written, PROTOCOL + left.getFirst()).value()),
                         following.keySet().stream()
                                 .filter(path -> written.places().of(PROTOCOL + path).isPresent())
-                                .filter(path -> !isOfPreset(written, path))
+                                .filter(path -> !comesFromPreset(written, path))
                                 .map(path -> Remedy.remove(PROTOCOL + path))
                                 .reduce(
                                         Remedy.set(
-                                                RemedyVerifier.nameIn(written, parameter),
+                                                RemedyVerifier.qualifiedName(written, parameter),
                                                 written.system()
                                                         .orElseThrow()
                                                         .text(parameter, timeout)),
@@ -91,7 +95,7 @@ public record TimeoutChangedInPart() implements LintRule {
                                 .toArray(Setting[]::new));
     }
 
-    private static Map<String, ParameterValue> with(
+    private static Map<String, ParameterValue> parametersWith(
             String preset, String parameter, ParameterValue value) {
         return Presets.withDefaults(preset, Map.of(parameter, value));
     }
@@ -101,20 +105,22 @@ public record TimeoutChangedInPart() implements LintRule {
         var usual = Presets.defaults(preset);
         var today = usual.get(parameter);
         var twice = new ParameterValue(2 * today.value(), today.isTime());
-        return (formula.begin(with(preset, parameter, twice)).value()
-                        - formula.begin(usual).value())
+        return (formula.evaluateLowerBound(parametersWith(preset, parameter, twice)).value()
+                        - formula.evaluateLowerBound(usual).value())
                 / today.value();
     }
 
     /// The timeout that gives a setting its value, assuming a slope of 1.
-    private static ParameterValue timeout(
+    private static ParameterValue impliedTimeout(
             Formula formula, Map<String, ParameterValue> usual, String parameter, Duration value) {
         return new ParameterValue(
-                usual.get(parameter).value() + value.toNanos() - formula.begin(usual).value(),
+                usual.get(parameter).value()
+                        + value.toNanos()
+                        - formula.evaluateLowerBound(usual).value(),
                 true);
     }
 
-    private static boolean isOfPreset(ParsedScenario written, String path) {
+    private static boolean comesFromPreset(ParsedScenario written, String path) {
         return written.places()
                 .of(PROTOCOL + path)
                 .filter(place -> place.preset().isPresent())

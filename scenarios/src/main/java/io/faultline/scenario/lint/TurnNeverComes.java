@@ -30,7 +30,7 @@ public record TurnNeverComes() implements LintRule {
                 || recovery.lockTimeout().filter(most -> most.compareTo(usual) < 0).isEmpty()) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "if failures overlap on more than %s, the remaining recoveries time out before their turn"
                         .formatted(
                                 recovery.maxConcurrent() == 1
@@ -38,8 +38,8 @@ public record TurnNeverComes() implements LintRule {
                                         : recovery.maxConcurrent() + " shards"),
                 "lockTimeout %s < %s, the typical duration of a recovery"
                         .formatted(
-                                RoundedDurations.about(recovery.lockTimeout().get()),
-                                RoundedDurations.about(usual)),
+                                RoundedDurations.formatRounded(recovery.lockTimeout().get()),
+                                RoundedDurations.formatRounded(usual)),
                 Remedy.atLeast(
                         "protocol.recovery.lockTimeout",
                         usual.multipliedBy(

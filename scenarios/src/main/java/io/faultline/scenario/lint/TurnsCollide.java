@@ -22,7 +22,7 @@ public record TurnsCollide() implements LintRule {
                 || survivable <= recovery.maxConcurrent()) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "if more than %s shards fail together, none of them is recovered"
                         .formatted(recovery.maxConcurrent()),
                 "up to %s shards may fail together > maxConcurrent %s, and all back off for the same"

@@ -26,22 +26,22 @@ public record VotesComeTooLate() implements LintRule {
     private Stream<Contradiction> check(ParsedScenario written, Election election) {
         var topology = written.scenario().topology();
         var key = election.retry().isPresent() ? "retry" : "timeout";
-        var patience = Leadership.longest(election.retry().orElse(election.timeout()));
+        var patience = Leadership.upperBound(election.retry().orElse(election.timeout()));
         var shortest =
                 topology.nodeIds().stream()
-                        .map(candidate -> majority(candidate, topology))
+                        .map(candidate -> minTimeToMajority(candidate, topology))
                         .min(Duration::compareTo)
                         .orElse(Duration.ZERO);
         if (patience.compareTo(shortest) >= 0) {
             return Stream.empty();
         }
-        return broken(
+        return report(
                 "no member is ever elected: each starts a new election before its votes arrive",
                 "the longest %s %s < %s, the round trip to the nearest majority"
                         .formatted(
                                 Setting.name(written, "protocol.leadership." + key),
-                                RoundedDurations.about(patience),
-                                RoundedDurations.about(shortest)),
+                                RoundedDurations.formatRounded(patience),
+                                RoundedDurations.formatRounded(shortest)),
                 Remedy.atLeast(
                         "protocol.leadership." + key,
                         shortest.multipliedBy(10),
@@ -55,12 +55,12 @@ public record VotesComeTooLate() implements LintRule {
     }
 
     /// The minimum time for a candidate to collect a majority of votes.
-    private static Duration majority(NodeId candidate, Topology topology) {
+    private static Duration minTimeToMajority(NodeId candidate, Topology topology) {
         int others = topology.nodeIds().size() / 2;
         return topology.nodeIds().stream()
                 .filter(voter -> !voter.equals(candidate))
                 .map(voter -> SampledHeartbeats.latency(topology, candidate, voter))
-                .map(way -> RoundedDurations.least(way).multipliedBy(2))
+                .map(way -> RoundedDurations.minimum(way).multipliedBy(2))
                 .sorted()
                 .skip(Math.max(0, others - 1))
                 .findFirst()

@@ -24,11 +24,11 @@ public record WithoutEffect() implements LintRule {
 
     /// Settings that have no effect under a condition.
     ///
-    /// @param below the common prefix of their paths
+    /// @param parentPath the common prefix of their paths
     private record Idle(
-            String below, List<String> keys, Predicate<Scenario> condition, String reason) {}
+            String parentPath, List<String> keys, Predicate<Scenario> condition, String reason) {}
 
-    private static final List<Idle> IDLE =
+    private static final List<Idle> INEFFECTIVE_SETTINGS =
             List.of(
                     new Idle(
                             "protocol.suspicion.",
@@ -101,14 +101,14 @@ public record WithoutEffect() implements LintRule {
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
-        return IDLE.stream()
+        return INEFFECTIVE_SETTINGS.stream()
                 .filter(idle -> idle.condition().test(written.scenario()))
                 .flatMap(idle ->
                         idle.keys().stream()
-                                .map(key -> idle.below() + key)
+                                .map(key -> idle.parentPath() + key)
                                 .filter(path -> written.places().of(path).isPresent())
                                 .flatMap(path ->
-                                        broken(
+                                        report(
                                                 path + " has no effect",
                                                 idle.reason(),
                                                 Remedy.remove(path),

@@ -10,33 +10,36 @@ import java.util.function.Consumer;
 /// one host become a single line: the first frame, followed by the number of omitted frames.
 public final class FoldedLog {
 
-    private final Consumer<HostLine> reader;
+    private final Consumer<HostLine> downstream;
     private HostLine firstFrame;
-    private int others;
+    private int omittedFrames;
 
-    public FoldedLog(Consumer<HostLine> reader) {
-        this.reader = reader;
+    public FoldedLog(Consumer<HostLine> downstream) {
+        this.downstream = downstream;
     }
 
     /// Forwards a line, or buffers the line if it is a stack frame.
     public void add(HostLine line, Part part) {
         if (part == Part.FRAME && firstFrame != null && firstFrame.host().equals(line.host())) {
-            others++;
+            omittedFrames++;
             return;
         }
         flush();
         if (part == Part.FRAME) {
             firstFrame = line;
         } else {
-            reader.accept(line);
+            downstream.accept(line);
         }
     }
 
     /// Forwards the buffered stack frames as one line.
     public void flush() {
         if (firstFrame != null) {
-            var more = others == 0 ? "" : " (and " + Quantity.count(others, "more line") + ")";
-            reader.accept(
+            var more =
+                    omittedFrames == 0
+                            ? ""
+                            : " (and " + Quantity.count(omittedFrames, "more line") + ")";
+            downstream.accept(
                     new HostLine(
                             firstFrame.time(),
                             firstFrame.host(),
@@ -45,6 +48,6 @@ public final class FoldedLog {
                             firstFrame.text() + more));
         }
         firstFrame = null;
-        others = 0;
+        omittedFrames = 0;
     }
 }

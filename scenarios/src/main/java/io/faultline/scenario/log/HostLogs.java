@@ -30,19 +30,19 @@ import java.util.regex.Pattern;
 /// and `crash-N.txt` for the unsynced changes that each crash discarded.
 public final class HostLogs implements Closeable {
 
-    private static final Pattern OURS =
+    private static final Pattern LOG_FILE_NAME =
             Pattern.compile(
                     "(merged\\.log|start-\\d+\\.std(out|err)|crash-\\d+\\.txt)(\\..*\\.part)?");
 
-    private final Path hosts;
+    private final Path hostsDirectory;
     private final LogFile merged;
-    private final Map<String, Start> running = new TreeMap<>();
+    private final Map<String, Start> currentStarts = new TreeMap<>();
 
     private record Start(int number, LogFile out, LogFile err) {}
 
-    private HostLogs(Path hosts) throws IOException {
-        this.hosts = Files.createDirectories(hosts);
-        merged = new LogFile(hosts.resolve("merged.log"));
+    private HostLogs(Path hostsDirectory) throws IOException {
+        this.hostsDirectory = Files.createDirectories(hostsDirectory);
+        merged = new LogFile(hostsDirectory.resolve("merged.log"));
     }
 
     /// Writes the logs, replacing those of an earlier run. A run without real programs has no logs.
@@ -50,7 +50,7 @@ public final class HostLogs implements Closeable {
     /// @return the `hosts` directory
     public static Path write(Trace trace, List<DiskLoss> losses, Path results) throws IOException {
         var hosts = results.resolve("hosts");
-        removeEarlier(hosts);
+        removeOldLogs(hosts);
         if (!trace.has(ProgramStarted.class) && !trace.has(Printed.class)) {
             return hosts;
         }
@@ -67,7 +67,7 @@ public final class HostLogs implements Closeable {
 
     /// Removes only files that match Faultline's log names, because `--out` may name a directory in
     /// which the user keeps an unrelated `hosts`.
-    private static void removeEarlier(Path hosts) throws IOException {
+    private static void removeOldLogs(Path hosts) throws IOException {
         if (!Files.isDirectory(hosts)) {
             return;
         }
@@ -77,7 +77,7 @@ public final class HostLogs implements Closeable {
         }
         boolean hasRemoved = false;
         for (var entry : entries) {
-            if (OURS.matcher(entry.getFileName().toString()).matches()
+            if (LOG_FILE_NAME.matcher(entry.getFileName().toString()).matches()
                     && !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                 Files.delete(entry);
                 hasRemoved = true;
@@ -106,7 +106,7 @@ public final class HostLogs implements Closeable {
     private Path directory(String host) throws IOException {
         var dot = "%" + HexFormat.of().withUpperCase().toHexDigits((byte) '.');
         var name = URLEncoder.encode(host, StandardCharsets.UTF_8).replace(".", dot);
-        return Files.createDirectories(hosts.resolve(name));
+        return Files.createDirectories(hostsDirectory.resolve(name));
     }
 
     private void add(HostLine line) {
@@ -115,7 +115,7 @@ public final class HostLogs implements Closeable {
             var start = line.start() == 0 ? null : start(line.host(), line.start());
             if (line.origin() != Origin.EVENT) {
                 var file = line.origin() == Origin.STDERR ? start.err : start.out;
-                file.add(HostLine.stamp(line.time()) + " " + line.text());
+                file.add(HostLine.formatTimestamp(line.time()) + " " + line.text());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -123,7 +123,7 @@ public final class HostLogs implements Closeable {
     }
 
     private Start start(String host, int number) throws IOException {
-        var start = running.get(host);
+        var start = currentStarts.get(host);
         if (start != null && start.number == number) {
             return start;
         }
@@ -137,12 +137,12 @@ public final class HostLogs implements Closeable {
                         number,
                         new LogFile(directory.resolve("start-" + number + ".stdout")),
                         new LogFile(directory.resolve("start-" + number + ".stderr")));
-        running.put(host, start);
+        currentStarts.put(host, start);
         return start;
     }
 
     private void finish() throws IOException {
-        for (var start : running.values()) {
+        for (var start : currentStarts.values()) {
             start.out.finish();
             start.err.finish();
         }
@@ -151,7 +151,7 @@ public final class HostLogs implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (var start : running.values()) {
+        for (var start : currentStarts.values()) {
             start.out.close();
             start.err.close();
         }
@@ -170,8 +170,9 @@ public final class HostLogs implements Closeable {
                                 loss.crash(),
                                 count == 0 ? "nothing" : Quantity.count(count, "unsynced change")));
         for (var change : loss.changes()) {
-            text.append(change.madeAt().map(HostLine::stamp).orElse("%15s".formatted("-")));
-            text.append(' ').append(Printable.of(change.toString())).append('\n');
+            text.append(
+                    change.madeAt().map(HostLine::formatTimestamp).orElse("%15s".formatted("-")));
+            text.append(' ').append(Printable.sanitize(change.toString())).append('\n');
         }
         if (loss.omitted() > 0) {
             text.append(

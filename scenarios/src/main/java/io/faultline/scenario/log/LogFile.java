@@ -17,15 +17,15 @@ import java.util.UUID;
 final class LogFile implements Closeable {
 
     private final Path file;
-    private final Path part;
-    private final OutputStream stored;
+    private final Path temporaryFile;
+    private final OutputStream fileStream;
     private final OutputStream buffer;
 
     LogFile(Path file) throws IOException {
         this.file = file;
-        part = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
-        stored = Files.newOutputStream(part);
-        buffer = new BufferedOutputStream(stored);
+        temporaryFile = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
+        fileStream = Files.newOutputStream(temporaryFile);
+        buffer = new BufferedOutputStream(fileStream);
     }
 
     void add(String line) throws IOException {
@@ -43,13 +43,13 @@ final class LogFile implements Closeable {
         } catch (IOException e) {
             throw WholeFile.unwritten(file, e);
         }
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /// Discards the file unless [#finish] was called.
     @Override
     public void close() throws IOException {
-        stored.close();
-        Files.deleteIfExists(part);
+        fileStream.close();
+        Files.deleteIfExists(temporaryFile);
     }
 }

@@ -30,8 +30,8 @@ import java.util.zip.ZipException;
 /// stored run. Every release has written that file, so results of older releases can be read too.
 public final class RecordedLog {
 
-    private static final Map<String, Class<? extends Record>> KINDS =
-            MergedLog.KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
+    private static final Map<String, Class<? extends Record>> EVENT_TYPES =
+            MergedLog.LOGGED_KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
 
     private final Path file;
 
@@ -60,7 +60,7 @@ public final class RecordedLog {
                         new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
             long number = 1;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                event(number++, line).ifPresent(log::add);
+                parseEvent(number++, line).ifPresent(log::add);
             }
         } catch (EOFException | ZipException _) {
             throw new DamagedResults(file, "it cannot be decompressed");
@@ -68,16 +68,17 @@ public final class RecordedLog {
     }
 
     /// Stored events have no index and no cause.
-    private Optional<Trace.Entry> event(long number, String line) {
+    private Optional<Trace.Entry> parseEvent(long number, String line) {
         try {
             var event = Fields.read(line);
-            return Optional.ofNullable(KINDS.get(event.text("kind")))
+            return Optional.ofNullable(EVENT_TYPES.get(event.text("kind")))
                     .map(kind ->
                             new Trace.Entry(
                                     0,
                                     new SimTime(event.number("t")),
                                     event.text("actor"),
-                                    (Observation) components(event.fields("what")).as(kind),
+                                    (Observation)
+                                            expandAbbreviations(event.fields("what")).as(kind),
                                     Trace.NO_CAUSE));
         } catch (IllegalArgumentException _) {
             throw new DamagedResults(file, "line " + number + " is not an event");
@@ -86,7 +87,7 @@ public final class RecordedLog {
 
     /// Undoes two abbreviations of the stored form: a node is written as its name, and `occurrence`
     /// is omitted when it is 1.
-    private static Fields components(Fields what) {
+    private static Fields expandAbbreviations(Fields what) {
         var values = new LinkedHashMap<>(what.values());
         for (var key : List.of("node", "peer")) {
             values.computeIfPresent(

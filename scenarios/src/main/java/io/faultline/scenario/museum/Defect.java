@@ -26,7 +26,7 @@ public record Defect(
         @Setting("the fix") String helped,
         @Setting("the fix as settings, with which that seed passes") Map<String, String> settings) {
 
-    private static final String FOLDER = "docs/examples/applications/";
+    private static final String DIRECTORY = "docs/examples/applications/";
 
     public Defect {
         sources = List.copyOf(sources);
@@ -35,11 +35,11 @@ public record Defect(
 
     /// The path of the scenario file, relative to the repository root.
     public String file() {
-        return FOLDER + scenario;
+        return DIRECTORY + scenario;
     }
 
     /// The settings that fix the defect, as `--set` options.
-    String options() {
+    String fixOptions() {
         var options = new StringBuilder();
         settings.forEach(
                 (key, value) -> options.append(" --set ").append(key).append('=').append(value));

@@ -88,6 +88,6 @@ public record DefectPage(Defect defect) {
                         defect.seed(),
                         file,
                         defect.seed(),
-                        defect.options());
+                        defect.fixOptions());
     }
 }

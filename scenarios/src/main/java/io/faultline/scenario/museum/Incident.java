@@ -41,7 +41,7 @@ public record Incident(
         }
 
         /// The command line, with the scenario inserted after the command name.
-        public String about(String scenario) {
+        public String commandFor(String scenario) {
             return command.replaceFirst("^(\\w+)", "$1 " + scenario);
         }
     }

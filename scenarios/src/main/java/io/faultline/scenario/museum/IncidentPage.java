@@ -31,17 +31,17 @@ import java.util.stream.Stream;
 /// Renders the Markdown documentation page for a reproduced real-world incident. Runs the failing
 /// and the fixed scenario, and combines the incident's description with the verdicts, the causal
 /// chain and the settings of the fix.
-public record IncidentPage(IncidentReproduction exhibit) {
+public record IncidentPage(IncidentReproduction reproduction) {
 
-    private static final int MOST_STEPS = 15;
-    private static final String UNKNOWN = "not stated";
+    private static final int MAX_STEPS = 15;
+    private static final String NOT_STATED = "not stated";
     private static final Pattern THREAD =
             Pattern.compile("https://github\\.com/([^/]+/[^/]+)/(?:issues|pull)/(\\d+)");
 
     /// The page as Markdown.
     public String text() {
-        var incident = exhibit.incident();
-        var broken = exhibit.with(Map.of());
+        var incident = reproduction.incident();
+        var broken = reproduction.failingScenarioWith(Map.of());
         var scenario = broken.scenario();
         var run = Original.of(scenario, Alteration.NONE);
         var result = run.run().result();
@@ -51,39 +51,45 @@ public record IncidentPage(IncidentReproduction exhibit) {
         lines.addAll(facts(incident, result));
         lines.add("");
         lines.add(incident.told().strip());
-        section("Simulated run", lines);
-        lines.add("`" + exhibit.scenario() + "`: " + scenario.about().orElse("") + ".");
-        block(judgements(result, Answer.VIOLATED), lines);
-        section("Causal chain", lines);
-        block(
+        addSection("Simulated run", lines);
+        lines.add(
+                "`"
+                        + reproduction.failingScenarioName()
+                        + "`: "
+                        + scenario.about().orElse("")
+                        + ".");
+        addBlock(judgements(result, Answer.VIOLATED), lines);
+        addSection("Causal chain", lines);
+        addBlock(
                 subject(scenario, result)
                         .flatMap(subject -> Explanation.of(scenario, run, subject).chain())
-                        .map(chain -> chain.lines(MOST_STEPS))
+                        .map(chain -> chain.lines(MAX_STEPS))
                         .orElse(List.of("the violation has no corresponding observation")),
                 lines);
-        section("Fix", lines);
+        addSection("Fix", lines);
         lines.add(incident.helped().strip());
         lines.add("");
-        lines.addAll(settings(broken, incident.settings()));
+        lines.addAll(changedSettingsTable(broken, incident.settings()));
         lines.add("");
         lines.add("Result with these settings, using the same faults and seed:");
-        block(
+        addBlock(
                 judgements(
-                        Run.of(exhibit.fixed().scenario(), "", "").result(),
+                        Run.of(reproduction.fixedScenario().scenario(), "", "").result(),
                         Answer.HELD,
                         Answer.INCONCLUSIVE,
                         Answer.VIOLATED),
                 lines);
         incident.advice().ifPresent(advice -> lines.addAll(advice(advice, broken)));
-        section("Simplifications", lines);
+        addSection("Simplifications", lines);
         incident.simplified().forEach(text -> lines.add("- " + text));
-        section("Try it", lines);
+        addSection("Try it", lines);
         lines.addAll(commands());
         return String.join("\n", lines) + "\n";
     }
 
     private Optional<Subject> subject(Scenario scenario, Result result) {
-        return exhibit.incident()
+        return reproduction
+                .incident()
                 .explained()
                 .flatMap(kind ->
                         result.reading().stream()
@@ -93,7 +99,7 @@ public record IncidentPage(IncidentReproduction exhibit) {
                                 .findFirst())
                 .flatMap(entry ->
                         result.verdict().judgements().stream()
-                                .filter(it -> it.name().equals(exhibit.incident().verdict()))
+                                .filter(it -> it.name().equals(reproduction.incident().verdict()))
                                 .findFirst()
                                 .map(it ->
                                         new Subject(
@@ -109,8 +115,8 @@ public record IncidentPage(IncidentReproduction exhibit) {
                 "| | |",
                 "|---|---|",
                 row("System", incident.system()),
-                row("Version", incident.version().orElse(UNKNOWN)),
-                row("Date", incident.date().orElse(UNKNOWN)),
+                row("Version", incident.version().orElse(NOT_STATED)),
+                row("Date", incident.date().orElse(NOT_STATED)),
                 row(
                         "Sources",
                         incident.sources().stream()
@@ -132,7 +138,8 @@ public record IncidentPage(IncidentReproduction exhibit) {
     }
 
     /// A table of each changed setting with its values in the failing and the fixed scenario.
-    private static List<String> settings(ParsedScenario broken, Map<String, String> changes) {
+    private static List<String> changedSettingsTable(
+            ParsedScenario broken, Map<String, String> changes) {
         var before = SettingLocations.of(Unbinder.tree(broken.scenario()));
         return Stream.concat(
                         Stream.of("| Setting | In the incident | Fixed version |", "|---|---|---|"),
@@ -156,16 +163,16 @@ public record IncidentPage(IncidentReproduction exhibit) {
         lines.add("");
         lines.add(
                 "Given only the failing scenario, `./faultline "
-                        + advice.about(exhibit.scenario())
+                        + advice.commandFor(reproduction.failingScenarioName())
                         + "` reports:");
-        block(
+        addBlock(
                 advice.command().equals("lint")
                         ? LintRule.checkAll(broken).stream()
                                 .flatMap(found ->
                                         Stream.of(
                                                 found.consequence() + " [" + found.rule() + "]",
                                                 "    " + found.inequality(),
-                                                "    remedy: " + found.remedy()))
+                                                "    remedy: " + found.describeRemedies()))
                                 .toList()
                         : List.of(advice.says()),
                 lines);
@@ -177,14 +184,18 @@ public record IncidentPage(IncidentReproduction exhibit) {
                 "| Command | Effect |",
                 "|---|---|",
                 row(
-                        "`./faultline run " + exhibit.scenario() + "`",
+                        "`./faultline run " + reproduction.failingScenarioName() + "`",
                         "runs the incident and writes an HTML report"),
-                row("`./faultline run " + exhibit.twin() + "`", "runs the fixed version"),
                 row(
-                        "`./faultline scenario show " + exhibit.scenario() + "`",
+                        "`./faultline run " + reproduction.fixedScenarioName() + "`",
+                        "runs the fixed version"),
+                row(
+                        "`./faultline scenario show " + reproduction.failingScenarioName() + "`",
                         "prints the scenario file"),
                 row(
-                        "`./faultline search " + exhibit.scenario() + " --seeds 1..100`",
+                        "`./faultline search "
+                                + reproduction.failingScenarioName()
+                                + " --seeds 1..100`",
                         "runs the incident with 100 seeds"));
     }
 
@@ -203,13 +214,13 @@ public record IncidentPage(IncidentReproduction exhibit) {
                 .toList();
     }
 
-    private static void section(String heading, List<String> lines) {
+    private static void addSection(String heading, List<String> lines) {
         lines.add("");
         lines.add("## " + heading);
         lines.add("");
     }
 
-    private static void block(List<String> text, List<String> lines) {
+    private static void addBlock(List<String> text, List<String> lines) {
         if (!lines.getLast().isEmpty()) {
             lines.add("");
         }

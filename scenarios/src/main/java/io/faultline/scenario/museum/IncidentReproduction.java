@@ -18,30 +18,30 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// The reproduction of a real-world [Incident] as a pair of built-in scenarios: one fails as the
-/// sources describe, and its twin, which differs only by the settings of the fix, passes. [#flaws]
-/// runs both to verify this.
+/// sources describe, and its twin, which differs only by the settings of the fix, passes.
+/// [#findDeviations] runs both to verify this.
 ///
 /// @param name the name of the failing scenario, without the `museum/` prefix
 public record IncidentReproduction(String name, Incident incident) {
 
     /// The catalogue name of the failing scenario.
-    public String scenario() {
-        return Museum.PACK + name;
+    public String failingScenarioName() {
+        return Museum.CATALOGUE_PREFIX + name;
     }
 
     /// The catalogue name of the fixed scenario.
-    public String twin() {
-        return scenario() + "-fixed";
+    public String fixedScenarioName() {
+        return failingScenarioName() + "-fixed";
     }
 
     /// Parses the failing scenario with some settings overridden.
-    ParsedScenario with(Map<String, String> settings) {
-        return read(scenario(), settings);
+    ParsedScenario failingScenarioWith(Map<String, String> settings) {
+        return read(failingScenarioName(), settings);
     }
 
     /// Parses the fixed scenario.
-    ParsedScenario fixed() {
-        return read(twin(), Map.of());
+    ParsedScenario fixedScenario() {
+        return read(fixedScenarioName(), Map.of());
     }
 
     private static ParsedScenario read(String name, Map<String, String> settings) {
@@ -52,26 +52,27 @@ public record IncidentReproduction(String name, Incident incident) {
     /// description; empty if the reproduction is faithful.
     ///
     /// @param seeds each scenario runs with the seeds from 1 to this number
-    public List<String> flaws(int seeds) {
-        var broken = with(Map.of()).scenario();
-        var fixed = fixed().scenario();
+    public List<String> findDeviations(int seeds) {
+        var broken = failingScenarioWith(Map.of()).scenario();
+        var fixed = fixedScenario().scenario();
         var advised =
                 incident.advice()
                         .map(Incident.Advice::settings)
                         .filter(settings -> !settings.equals(incident.settings()))
-                        .map(settings -> with(settings).scenario());
+                        .map(settings -> failingScenarioWith(settings).scenario());
         var ofSeeds =
                 LongStream.rangeClosed(1, seeds)
                         .parallel()
                         .boxed()
                         .flatMap(seed ->
                                 Stream.of(
-                                                failsAsTold(broken.withSeed(seed)),
-                                                holds(twin(), fixed.withSeed(seed)),
+                                                checkFailsAsDescribed(broken.withSeed(seed)),
+                                                checkPasses(
+                                                        fixedScenarioName(), fixed.withSeed(seed)),
                                                 advised.stream()
                                                         .flatMap(scenario ->
-                                                                holds(
-                                                                        scenario()
+                                                                checkPasses(
+                                                                        failingScenarioName()
                                                                                 + " with the"
                                                                                 + " advised"
                                                                                 + " settings",
@@ -81,11 +82,12 @@ public record IncidentReproduction(String name, Incident incident) {
     }
 
     private Stream<String> differences(Scenario fixed, Scenario broken) {
-        return isTheSame(fixed, with(incident.settings()).scenario()) && !fixed.equals(broken)
+        return isTheSame(fixed, failingScenarioWith(incident.settings()).scenario())
+                        && !fixed.equals(broken)
                 ? Stream.empty()
                 : Stream.of(
                         "%s must differ from %s by exactly the settings of the fix"
-                                .formatted(twin(), scenario()));
+                                .formatted(fixedScenarioName(), failingScenarioName()));
     }
 
     private static boolean isTheSame(Scenario one, Scenario other) {
@@ -94,14 +96,14 @@ public record IncidentReproduction(String name, Incident incident) {
                 && result(one).fingerprint().equals(result(other).fingerprint());
     }
 
-    private Stream<String> failsAsTold(Scenario scenario) {
-        var gravest = gravest(result(scenario).verdict());
+    private Stream<String> checkFailsAsDescribed(Scenario scenario) {
+        var gravest = mostSevereViolations(result(scenario).verdict());
         return gravest.equals(List.of(incident.verdict()))
                 ? Stream.empty()
                 : Stream.of(
                         "%s, seed %s: expected '%s' to fail, but %s"
                                 .formatted(
-                                        scenario(),
+                                        failingScenarioName(),
                                         scenario.seed(),
                                         incident.verdict(),
                                         gravest.isEmpty()
@@ -109,7 +111,7 @@ public record IncidentReproduction(String name, Incident incident) {
                                                 : "'" + String.join("', '", gravest) + "' failed"));
     }
 
-    private static Stream<String> holds(String name, Scenario scenario) {
+    private static Stream<String> checkPasses(String name, Scenario scenario) {
         var open =
                 result(scenario).verdict().judgements().stream()
                         .filter(judgement -> judgement.answer() != Answer.HELD)
@@ -125,7 +127,7 @@ public record IncidentReproduction(String name, Incident incident) {
     }
 
     /// The names of the violated checks in the most severe category that has a violation.
-    private static List<String> gravest(Verdict verdict) {
+    private static List<String> mostSevereViolations(Verdict verdict) {
         return verdict.violated()
                 .findFirst()
                 .map(concern ->

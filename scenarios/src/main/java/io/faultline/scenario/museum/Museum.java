@@ -22,7 +22,7 @@ public final class Museum {
     private static final String FILE = "/museum.yaml";
 
     /// The prefix of the incidents' scenarios in the catalogue.
-    public static final String PACK = "museum/";
+    public static final String CATALOGUE_PREFIX = "museum/";
 
     private final Map<String, Incident> incidents;
     private final Map<String, Defect> defects;
@@ -66,7 +66,10 @@ public final class Museum {
     ///
     /// @throws ScenarioException if there is no such incident
     public IncidentReproduction find(String name) {
-        var plain = name.startsWith(PACK) ? name.substring(PACK.length()) : name;
+        var plain =
+                name.startsWith(CATALOGUE_PREFIX)
+                        ? name.substring(CATALOGUE_PREFIX.length())
+                        : name;
         var incident = incidents.get(plain);
         if (incident == null) {
             var hint = Names.hint(plain, incidents.keySet());

@@ -48,7 +48,7 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
             return Optional.empty();
         }
         if (!Presets.names().contains(name)) {
-            problems.add(place, Presets.unknown(name));
+            problems.add(place, Presets.unknownPresetMessage(name));
             return Optional.empty();
         }
         var parameters = new HashMap<String, ParameterValue>(); // has no order
@@ -57,7 +57,8 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
                     .filter(entry ->
                             !entry.name().equals(KIND) && !fileKeys(name).contains(entry.name()))
                     .forEach(entry -> add(name, entry, parameters, problems));
-            parameters.putAll(inFile(name, mapping, Set.copyOf(parameters.keySet()), inputs));
+            parameters.putAll(
+                    readConfigFile(name, mapping, Set.copyOf(parameters.keySet()), inputs));
         }
         return Optional.of(new ChosenPreset(name, place, parameters));
     }
@@ -65,7 +66,7 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
     private static void add(
             String preset, Entry entry, Map<String, ParameterValue> parameters, Problems problems) {
         var known = Presets.parameters(preset);
-        var meant = meant(known, entry.name());
+        var meant = resolveParameterName(known, entry.name());
         if (meant.isEmpty()) {
             var all = new ArrayList<>(known.keySet());
             all.addAll(fileKeys(preset));
@@ -87,11 +88,11 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
         }
     }
 
-    static Optional<String> meant(Map<String, Parameter> known, String name) {
+    static Optional<String> resolveParameterName(Map<String, Parameter> known, String name) {
         return known.entrySet().stream()
                 .filter(entry ->
                         Stream.concat(Stream.of(entry.getKey()), entry.getValue().or().stream())
-                                .anyMatch(it -> Parameter.isMeant(it, name)))
+                                .anyMatch(it -> Parameter.matchesName(it, name)))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
@@ -105,7 +106,7 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
     /// file and line.
     ///
     /// @param overridden the parameters that the scenario sets itself
-    private static Map<String, ParameterValue> inFile(
+    private static Map<String, ParameterValue> readConfigFile(
             String preset, Mapping given, Set<String> overridden, DataFiles inputs) {
         var file = name(given, FILE, inputs.problems());
         var master =
@@ -126,11 +127,11 @@ record ChosenPreset(String name, Place place, Map<String, ParameterValue> parame
         var place = file.get().place();
         Consumer<String> remarks =
                 note ->
-                        inputs.remarks()
+                        inputs.noteListener()
                                 .accept("preset '%s': %s".formatted(preset, printable(note)));
         var config =
                 new ConfigFile(
-                        inputs.beside(place).orElseThrow().resolve(file.get().text()),
+                        inputs.baseDirectory(place).orElseThrow().resolve(file.get().text()),
                         text.get(),
                         remarks);
         try {

@@ -23,7 +23,7 @@ public record ConfigFileLayout(
 
     /// Loads the layout for a preset. Called only when a scenario names a configuration file.
     static ConfigFileLayout of(String preset) {
-        return Presets.bound(
+        return Presets.bind(
                 ConfigFileLayout.class,
                 Presets.read("/settings-files.yaml").get(preset).orElseThrow(),
                 preset);
@@ -54,7 +54,7 @@ public record ConfigFileLayout(
     /// Further key paths that are accepted in a file without the system's typical keys: the
     /// parameter's paths nested under other keys, suffixes of those paths, and its names in
     /// scenarios.
-    List<KeyPath> shortPaths(String name, Parameter parameter) {
+    List<KeyPath> fallbackPaths(String name, Parameter parameter) {
         var names = new ArrayList<String>();
         for (var key : keys.getOrDefault(name, List.of())) {
             if (key.contains(".")) {

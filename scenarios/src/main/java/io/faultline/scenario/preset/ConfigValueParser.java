@@ -16,7 +16,7 @@ import java.util.Optional;
 /// Parses the value of a preset parameter in the notations that real systems' configuration files
 /// use: `5000`, `1m30s`, `10 seconds`, `00:00:05`, or a reference such as `${OTHER}`.
 final class ConfigValueParser {
-    private static final int MOST_REFERENCES = 20;
+    private static final int MAX_REFERENCES = 20;
 
     private ConfigValueParser() {}
 
@@ -26,7 +26,7 @@ final class ConfigValueParser {
     /// @throws IllegalArgumentException if the value is not valid for the parameter
     static Optional<ParameterValue> read(
             Parameter parameter, ConfigEntry entry, List<ConfigEntry> all) {
-        var text = resolved(bare(entry.value()), all);
+        var text = resolveReferences(stripCommentAndQuotes(entry.value()), all);
         if (parameter.isDerived() && text.equals("-1")) {
             return Optional.empty();
         } else if (text.contains("$")) {
@@ -45,15 +45,15 @@ final class ConfigValueParser {
     }
 
     /// Strips a trailing comment and quotes, which people write even in formats that have neither.
-    private static String bare(String value) {
+    private static String stripCommentAndQuotes(String value) {
         var text = value.split("#", 2)[0].strip();
         boolean isQuoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
         return isQuoted ? text.substring(1, text.length() - 1) : text;
     }
 
-    private static String resolved(String value, List<ConfigEntry> all) {
+    private static String resolveReferences(String value, List<ConfigEntry> all) {
         var text = value;
-        for (int i = 0; i < MOST_REFERENCES && text.startsWith("$"); i++) {
+        for (int i = 0; i < MAX_REFERENCES && text.startsWith("$"); i++) {
             var reference = text;
             text =
                     all.reversed().stream()

@@ -18,36 +18,36 @@ import java.util.stream.Collectors;
 /// left to right, multiplication and division first.
 public record Formula(String text) {
 
-    private static final String SIGN = "= ";
+    private static final String PREFIX = "= ";
 
     /// Whether the text of a setting is a formula.
-    static boolean is(String text) {
-        return text.startsWith(SIGN);
+    static boolean isFormula(String text) {
+        return text.startsWith(PREFIX);
     }
 
     /// Whether the formula refers to a parameter.
-    public boolean goesBy(String parameter) {
+    public boolean refersTo(String parameter) {
         return List.of(text.split(" ")).contains(parameter);
     }
 
     /// Whether the formula is just `parameter` with unconditional limits, and refers to one of
     /// `others`.
-    boolean limits(String parameter, Collection<String> others) {
-        return text.startsWith(SIGN + parameter + " at ")
+    boolean clampsParameter(String parameter, Collection<String> others) {
+        return text.startsWith(PREFIX + parameter + " at ")
                 && !text.contains(" if ")
-                && others.stream().anyMatch(this::goesBy);
+                && others.stream().anyMatch(this::refersTo);
     }
 
     /// Evaluates the formula and formats the result in scenario syntax.
-    public String fill(Map<String, ParameterValue> parameters) {
-        return Arrays.stream(text.substring(SIGN.length()).split(" \\.\\. "))
-                .map(part -> value(part, parameters).text())
+    public String evaluateToText(Map<String, ParameterValue> parameters) {
+        return Arrays.stream(text.substring(PREFIX.length()).split(" \\.\\. "))
+                .map(part -> evaluate(part, parameters).text())
                 .collect(Collectors.joining(".."));
     }
 
     /// Evaluates the formula; for a range, its lower bound.
-    public ParameterValue begin(Map<String, ParameterValue> parameters) {
-        return value(text.substring(SIGN.length()).split(" \\.\\. ")[0], parameters);
+    public ParameterValue evaluateLowerBound(Map<String, ParameterValue> parameters) {
+        return evaluate(text.substring(PREFIX.length()).split(" \\.\\. ")[0], parameters);
     }
 
     /// Describes how the system clamps a parameter that is out of range; empty if it is in range.
@@ -55,37 +55,39 @@ public record Formula(String text) {
     /// @param formulas all formulas of the preset; if one of them uses the parameter unmodified,
     ///   the parameter does not count as clamped
     /// @return a text such as `is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime`
-    static Optional<String> cut(
+    static Optional<String> describeClamping(
             String parameter,
             Collection<Formula> formulas,
             Map<String, ParameterValue> parameters) {
-        var own = SIGN + parameter;
+        var own = PREFIX + parameter;
         var limits = own + " at ";
         return formulas.stream().anyMatch(it -> it.text.equals(own))
                 ? Optional.empty()
                 : formulas.stream()
                         .filter(it -> it.text.startsWith(limits))
-                        .filter(it -> !it.begin(parameters).equals(parameters.get(parameter)))
+                        .filter(it ->
+                                !it.evaluateLowerBound(parameters)
+                                        .equals(parameters.get(parameter)))
                         .findFirst()
                         .map(it ->
                                 "is clamped to %s: at %s"
                                         .formatted(
-                                                it.begin(parameters).text(),
+                                                it.evaluateLowerBound(parameters).text(),
                                                 it.text
                                                         .substring(limits.length())
                                                         .replace(" at ", " and at ")));
     }
 
-    private static ParameterValue value(String part, Map<String, ParameterValue> parameters) {
+    private static ParameterValue evaluate(String part, Map<String, ParameterValue> parameters) {
         var limited = part.split(" at ");
-        var value = sum(limited[0], parameters);
+        var value = evaluateSum(limited[0], parameters);
         for (var clause : List.of(limited).subList(1, limited.length)) {
             var limit = clause.split(" if ")[0];
             if (!limit.equals(clause)
                     && parameters.get(clause.substring(limit.length() + 4)).value() == 0) {
                 continue;
             }
-            double bound = sum(limit.substring(limit.indexOf(' ') + 1), parameters).value();
+            double bound = evaluateSum(limit.substring(limit.indexOf(' ') + 1), parameters).value();
             value =
                     new ParameterValue(
                             limit.startsWith("most")
@@ -96,14 +98,14 @@ public record Formula(String text) {
         return value;
     }
 
-    private static ParameterValue sum(String part, Map<String, ParameterValue> parameters) {
+    private static ParameterValue evaluateSum(String part, Map<String, ParameterValue> parameters) {
         var words = List.of(part.split(" "));
         double sum = 0;
         double product = 0;
         boolean isTime = false;
         for (int i = 0; i < words.size(); i += 2) {
             var sign = i == 0 ? "+" : words.get(i - 1);
-            var amount = amount(words.get(i), parameters);
+            var amount = evaluateOperand(words.get(i), parameters);
             isTime |= amount.isTime();
             switch (sign) {
                 case "*" -> product *= amount.value();
@@ -118,7 +120,8 @@ public record Formula(String text) {
         return new ParameterValue(sum + product, isTime);
     }
 
-    private static ParameterValue amount(String word, Map<String, ParameterValue> parameters) {
+    private static ParameterValue evaluateOperand(
+            String word, Map<String, ParameterValue> parameters) {
         var parameter = parameters.get(word);
         if (parameter != null) {
             return parameter;

@@ -27,7 +27,7 @@ final class ImpliedSettings {
 
     /// A scenario with its own `members`, or with another kind of leadership, is left unmodified.
     private static Mapping withClients(Mapping protocol, Mapping preset) {
-        var usual = below(preset, "protocol").flatMap(it -> kind(it, LEADERSHIP));
+        var usual = childMapping(preset, "protocol").flatMap(it -> kind(it, LEADERSHIP));
         return preset.get("withClients")
                 .filter(_ -> usual.equals(kind(protocol, LEADERSHIP)))
                 .map(members -> protocol.completed("members", members))
@@ -37,11 +37,11 @@ final class ImpliedSettings {
     /// Defaults the cooldown to zero: none of the real systems delays a failover because an earlier
     /// one succeeded.
     private static Mapping withoutCooldown(Mapping protocol, Mapping preset) {
-        return below(protocol, RECOVERY)
+        return childMapping(protocol, RECOVERY)
                 .filter(recovery -> kind(recovery, STRATEGY).equals(Optional.of("failover")))
                 .map(recovery -> {
                     var none = new Scalar(preset.place(), "0s", Yaml.Type.TEXT);
-                    var strategy = spelledOut(recovery.get(STRATEGY).orElseThrow());
+                    var strategy = expandShorthand(recovery.get(STRATEGY).orElseThrow());
                     return protocol.with(
                             RECOVERY,
                             recovery.with(STRATEGY, strategy.completed("cooldown", none)));
@@ -50,7 +50,7 @@ final class ImpliedSettings {
     }
 
     /// `failover` is short for `{ kind: failover }`.
-    private static Mapping spelledOut(Yaml part) {
+    private static Mapping expandShorthand(Yaml part) {
         return part instanceof Mapping mapping
                 ? mapping
                 : new Mapping(part.place(), List.of()).completed(KIND, part);
@@ -58,12 +58,12 @@ final class ImpliedSettings {
 
     private static Optional<String> kind(Mapping parent, String key) {
         return parent.get(key)
-                .flatMap(part -> spelledOut(part).get(KIND))
+                .flatMap(part -> expandShorthand(part).get(KIND))
                 .filter(Scalar.class::isInstance)
                 .map(kind -> ((Scalar) kind).text());
     }
 
-    private static Optional<Mapping> below(Mapping parent, String key) {
+    private static Optional<Mapping> childMapping(Mapping parent, String key) {
         return parent.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
     }
 }

@@ -10,13 +10,13 @@ import java.util.Locale;
 /// @param mayBeNested whether the path also matches under other keys, as in the values of a Helm
 ///   chart; written as `*.` before a path that is unambiguous
 record KeyPath(String letters, boolean mayBeNested) {
-    private static final String NESTED = "*.";
+    private static final String NESTED_PREFIX = "*.";
 
     static KeyPath of(String path) {
-        return new KeyPath(letters(path), path.startsWith(NESTED));
+        return new KeyPath(letters(path), path.startsWith(NESTED_PREFIX));
     }
 
-    boolean is(String key) {
+    boolean matches(String key) {
         return letters(key).equals(letters);
     }
 
@@ -26,7 +26,7 @@ record KeyPath(String letters, boolean mayBeNested) {
             return false;
         }
         for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
-            if (is(key.substring(dot + 1))) {
+            if (matches(key.substring(dot + 1))) {
                 return true;
             }
         }
@@ -41,7 +41,7 @@ record KeyPath(String letters, boolean mayBeNested) {
     }
 
     /// Whether a key is a prefix of this path, and so may name an enclosing block.
-    boolean isBelow(String key) {
+    boolean hasPrefix(String key) {
         return letters.startsWith(letters(key));
     }
 

@@ -41,19 +41,19 @@ public record Parameter(
 
     /// Whether `name` refers to the parameter `known`. Case and punctuation are ignored, and `name`
     /// may be a dotted path that ends in `known`.
-    static boolean isMeant(String known, String name) {
-        return plain(known).equals(plain(name))
+    static boolean matchesName(String known, String name) {
+        return normaliseName(known).equals(normaliseName(name))
                 || name.length() > known.length()
-                        && plain(name).endsWith(plain(known))
+                        && normaliseName(name).endsWith(normaliseName(known))
                         && name.charAt(name.length() - known.length() - 1) == '.';
     }
 
     /// A name for use in `--set` paths: the first alias if the given name contains dots.
-    public String word(String name) {
+    public String nameForSetPath(String name) {
         return name.contains(".") && !or.isEmpty() ? or.getFirst() : name;
     }
 
-    private static String plain(String name) {
+    private static String normaliseName(String name) {
         return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
     }
 }

@@ -40,7 +40,7 @@ public record Preset(
             @Setting("the source lines that implement the behaviour") List<String> lines) {}
 
     /// One sentence that lists the behaviour that the model omits; empty if nothing is omitted.
-    Optional<String> remark(String name) {
+    Optional<String> describeOmissions(String name) {
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

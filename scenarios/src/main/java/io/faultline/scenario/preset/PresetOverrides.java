@@ -20,13 +20,14 @@ import java.util.Optional;
 /// a preset, an override may use the real system's name for a setting: `--set
 /// broker.session.timeout.ms=12000`.
 ///
-/// @param parameters the key of the mapping that holds the scenario's parameters
-/// @param keys the top-level keys of a scenario
+/// @param parametersKey the key of the mapping that holds the scenario's parameters
+/// @param topLevelKeys the top-level keys of a scenario
 /// @param formerKeys the former keys of renamed settings
-public record PresetOverrides(String parameters, List<String> keys, FormerKeys formerKeys) {
+public record PresetOverrides(
+        String parametersKey, List<String> topLevelKeys, FormerKeys formerKeys) {
 
     /// The path of the preset in a scenario.
-    public static final String AT = "protocol.preset";
+    public static final String PRESET_PATH = "protocol.preset";
 
     /// Applies settings in order, so that one may choose the preset that the next one changes.
     /// `null` removes a top-level key, and with it the parameters that have lost their last use.
@@ -39,21 +40,21 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
             var preset = preset(changed);
             if (isRemoval(name, set.getValue())) {
                 changed = Overrides.remove(changed, name);
-            } else if (path.isEmpty() && preset.isPresent() && isForeign(changed, name)) {
+            } else if (path.isEmpty() && preset.isPresent() && isUnknownToScenario(changed, name)) {
                 var known = new ArrayList<>(Presets.parameters(preset.get()).keySet());
-                known.addAll(Parameters.names(changed, parameters));
-                known.addAll(keys);
+                known.addAll(Parameters.names(changed, parametersKey));
+                known.addAll(topLevelKeys);
                 problems.add(
                         place, "unknown setting '%s'%s".formatted(name, Names.known(name, known)));
             } else {
                 changed =
                         Overrides.put(
-                                path.isPresent() ? withKind(changed) : changed,
+                                path.isPresent() ? expandPresetShorthand(changed) : changed,
                                 path.orElse(name),
                                 Overrides.value(set.getValue(), place, problems),
                                 place,
-                                parameters,
-                                keys,
+                                parametersKey,
+                                topLevelKeys,
                                 formerKeys,
                                 problems);
             }
@@ -65,15 +66,15 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
     }
 
     private boolean isRemoval(String name, String value) {
-        return keys.contains(name) && "null".equals(value);
+        return topLevelKeys.contains(name) && "null".equals(value);
     }
 
     private Mapping withoutNewlyUnused(Mapping before, Mapping after) {
-        var unused = new ArrayList<>(Parameters.unused(after, parameters));
-        unused.removeAll(Parameters.unused(before, parameters));
+        var unused = new ArrayList<>(Parameters.unused(after, parametersKey));
+        unused.removeAll(Parameters.unused(before, parametersKey));
         var pruned = after;
         for (var name : unused) {
-            pruned = Overrides.remove(pruned, parameters + "." + name);
+            pruned = Overrides.remove(pruned, parametersKey + "." + name);
         }
         return pruned;
     }
@@ -81,70 +82,76 @@ public record PresetOverrides(String parameters, List<String> keys, FormerKeys f
     /// The path at which a setting of the system is written, or would be: its entry in `preset`, or
     /// the parameter that this entry refers to. Empty for any other name.
     public Optional<String> path(Mapping root, String name) {
-        return setting(root, name)
+        return resolveSetting(root, name)
                 .map(setting -> {
                     var entry = entry(root, setting);
                     return entry.flatMap(it -> Parameters.reference(it.value()))
-                            .map(parameter -> parameters + "." + parameter)
+                            .map(parameter -> parametersKey + "." + parameter)
                             .orElse(
                                     "%s.\"%s\""
-                                            .formatted(AT, entry.map(Entry::name).orElse(setting)));
+                                            .formatted(
+                                                    PRESET_PATH,
+                                                    entry.map(Entry::name).orElse(setting)));
                 });
     }
 
     /// Resolves a name to a setting of the real system. The scenario's own names take precedence.
-    public Optional<String> setting(Mapping root, String name) {
-        boolean isQualified = name.startsWith(AT + ".");
-        var own = (isQualified ? name.substring(AT.length() + 1) : name).replace("\"", "");
+    public Optional<String> resolveSetting(Mapping root, String name) {
+        boolean isQualified = name.startsWith(PRESET_PATH + ".");
+        var own = (isQualified ? name.substring(PRESET_PATH.length() + 1) : name).replace("\"", "");
         return preset(root)
-                .filter(_ -> isQualified || isForeign(root, name))
-                .flatMap(preset -> ChosenPreset.meant(Presets.parameters(preset), own));
+                .filter(_ -> isQualified || isUnknownToScenario(root, name))
+                .flatMap(preset ->
+                        ChosenPreset.resolveParameterName(Presets.parameters(preset), own));
     }
 
-    private boolean isForeign(Mapping root, String name) {
+    private boolean isUnknownToScenario(Mapping root, String name) {
         var first = name.replace("\"", "").split("[.\\[]", -1)[0];
-        return !keys.contains(first) && !Parameters.names(root, parameters).contains(name);
+        return !topLevelKeys.contains(first)
+                && !Parameters.names(root, parametersKey).contains(name);
     }
 
     /// The last entry for a setting, which overrides earlier ones.
     private Optional<Entry> entry(Mapping root, String setting) {
         var known = Presets.parameters(preset(root).orElseThrow());
-        return written(root).orElseThrow() instanceof Mapping(_, var entries)
+        return presetNode(root).orElseThrow() instanceof Mapping(_, var entries)
                 ? entries.reversed().stream()
                         .filter(it ->
-                                ChosenPreset.meant(known, it.name()).equals(Optional.of(setting)))
+                                ChosenPreset.resolveParameterName(known, it.name())
+                                        .equals(Optional.of(setting)))
                         .findFirst()
                 : Optional.empty();
     }
 
     private Optional<String> preset(Mapping root) {
-        return written(root)
-                .flatMap(it -> it instanceof Mapping ? below(it, "kind") : Optional.of(it))
+        return presetNode(root)
+                .flatMap(it -> it instanceof Mapping ? child(it, "kind") : Optional.of(it))
                 .map(kind ->
                         Parameters.reference(kind)
-                                .flatMap(name -> root.get(parameters).flatMap(p -> below(p, name)))
+                                .flatMap(name ->
+                                        root.get(parametersKey).flatMap(p -> child(p, name)))
                                 .orElse(kind))
                 .map(kind -> kind instanceof Scalar scalar ? scalar.text() : "")
                 .filter(Presets.names()::contains);
     }
 
     /// Expands `preset: etcd` to `preset: { kind: etcd }`.
-    private static Mapping withKind(Mapping root) {
-        return written(root).orElseThrow() instanceof Scalar kind
+    private static Mapping expandPresetShorthand(Mapping root) {
+        return presetNode(root).orElseThrow() instanceof Scalar kind
                         && root.get("protocol").orElseThrow() instanceof Mapping protocol
                 ? root.with(
                         "protocol",
                         protocol.with(
-                                Presets.KEY,
+                                Presets.PRESET_KEY,
                                 new Mapping(kind.place(), List.of()).completed("kind", kind)))
                 : root;
     }
 
-    private static Optional<Yaml> written(Mapping root) {
-        return root.get("protocol").flatMap(protocol -> below(protocol, Presets.KEY));
+    private static Optional<Yaml> presetNode(Mapping root) {
+        return root.get("protocol").flatMap(protocol -> child(protocol, Presets.PRESET_KEY));
     }
 
-    private static Optional<Yaml> below(Yaml node, String key) {
+    private static Optional<Yaml> child(Yaml node, String key) {
         return node instanceof Mapping mapping ? mapping.get(key) : Optional.empty();
     }
 }

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 /// kubernetes }` expands to the model settings for that system, with each [Formula] evaluated.
 /// Protocol settings that the scenario specifies itself take precedence.
 public final class Presets {
-    private static final String NAME = "/presets.yaml";
+    private static final String RESOURCE = "/presets.yaml";
     private static final String PROTOCOL = "protocol";
 
     /// The key under `protocol` that names a preset.
-    public static final String KEY = "preset";
+    public static final String PRESET_KEY = "preset";
 
     /// Lazy holder: the resource is read on first use.
     private static final class File {
-        static final Mapping ALL = read(NAME);
+        static final Mapping ALL = read(RESOURCE);
     }
 
     private Presets() {}
@@ -53,9 +53,9 @@ public final class Presets {
     /// @throws IllegalArgumentException if there is no such preset
     public static Preset named(String name) {
         if (!names().contains(name)) {
-            throw new IllegalArgumentException(unknown(name));
+            throw new IllegalArgumentException(unknownPresetMessage(name));
         }
-        return bound(Preset.class, filled(name, Map.of()), name);
+        return bind(Preset.class, evaluateFormulas(name, Map.of()), name);
     }
 
     /// The YAML text of a preset, evaluated with its default parameters.
@@ -63,10 +63,10 @@ public final class Presets {
     /// @throws IllegalArgumentException if there is no such preset
     public static String text(String name) {
         named(name);
-        return YamlWriter.write(filled(name, Map.of()));
+        return YamlWriter.write(evaluateFormulas(name, Map.of()));
     }
 
-    static <T extends Record> T bound(Class<T> type, Yaml written, String name) {
+    static <T extends Record> T bind(Class<T> type, Yaml written, String name) {
         var problems = new Problems();
         return new Binder(problems)
                 .bind(type, written, name)
@@ -90,27 +90,28 @@ public final class Presets {
         }
     }
 
-    static String unknown(String name) {
+    static String unknownPresetMessage(String name) {
         return "unknown preset '%s'%s".formatted(name, Names.known(name, names()));
     }
 
     /// Merges the settings of the scenario's preset, if any, into the scenario. Reports the
     /// behaviour of the real system that the preset omits.
-    public static Mapping fill(Mapping scenario, DataFiles inputs) {
+    public static Mapping expandPreset(Mapping scenario, DataFiles inputs) {
         if (!(scenario.get(PROTOCOL).orElse(null) instanceof Mapping protocol)
-                || protocol.get(KEY).isEmpty()) {
+                || protocol.get(PRESET_KEY).isEmpty()) {
             return scenario;
         }
-        var own = protocol.with(KEY, null);
+        var own = protocol.with(PRESET_KEY, null);
         return scenario.with(
                 PROTOCOL,
-                ChosenPreset.read(protocol.get(KEY).get(), inputs)
+                ChosenPreset.read(protocol.get(PRESET_KEY).get(), inputs)
                         .map(choice -> {
                             var name = choice.name();
-                            named(name).remark(name).ifPresent(inputs.remarks());
-                            cuts(name, choice.parameters()).forEach(inputs.remarks());
+                            named(name).describeOmissions(name).ifPresent(inputs.noteListener());
+                            clampingRemarks(name, choice.parameters())
+                                    .forEach(inputs.noteListener());
                             var preset =
-                                    filled(name, choice.parameters())
+                                    evaluateFormulas(name, choice.parameters())
                                             .at(choice.place().inPreset(name));
                             var settings = preset.get(PROTOCOL).orElseThrow();
                             return ImpliedSettings.add(
@@ -120,21 +121,24 @@ public final class Presets {
     }
 
     /// One remark for each parameter that the real system would clamp.
-    private static Stream<String> cuts(String name, Map<String, ParameterValue> given) {
+    private static Stream<String> clampingRemarks(String name, Map<String, ParameterValue> given) {
         if (given.isEmpty()) {
             return Stream.empty();
         }
         var parameters = withDefaults(name, given);
         var formulas =
-                formulas(name).values().stream().map(it -> spelledOut(name, it, given)).toList();
+                formulas(name).values().stream()
+                        .map(it -> inlineDerivedDefaults(name, it, given))
+                        .toList();
         return parameters.keySet().stream()
                 .filter(parameter ->
                         given.containsKey(parameter)
                                 || formulas.stream()
-                                        .anyMatch(it -> it.limits(parameter, given.keySet())))
+                                        .anyMatch(it ->
+                                                it.clampsParameter(parameter, given.keySet())))
                 .sorted()
                 .flatMap(parameter ->
-                        Formula.cut(parameter, formulas, parameters)
+                        Formula.describeClamping(parameter, formulas, parameters)
                                 .map(cut ->
                                         "preset '%s': %s %s %s"
                                                 .formatted(
@@ -147,7 +151,7 @@ public final class Presets {
 
     /// Replaces each parameter that is left at a derived default by that default, such as `2 *
     /// tickTime`.
-    private static Formula spelledOut(
+    private static Formula inlineDerivedDefaults(
             String name, Formula formula, Map<String, ParameterValue> given) {
         var text = formula.text();
         for (var entry : parameters(name).entrySet()) {
@@ -166,10 +170,11 @@ public final class Presets {
     /// The parameters that a scenario passes to its preset.
     ///
     /// @param folder the directory against which a configuration `file` is resolved
-    public static Map<String, ParameterValue> given(Mapping scenario, Optional<Path> folder) {
+    public static Map<String, ParameterValue> givenParameters(
+            Mapping scenario, Optional<Path> folder) {
         return scenario.get(PROTOCOL)
                 .filter(Mapping.class::isInstance)
-                .flatMap(protocol -> ((Mapping) protocol).get(KEY))
+                .flatMap(protocol -> ((Mapping) protocol).get(PRESET_KEY))
                 .flatMap(preset ->
                         ChosenPreset.read(preset, new DataFiles(folder, new Problems(), _ -> {})))
                 .map(ChosenPreset::parameters)
@@ -179,26 +184,27 @@ public final class Presets {
     /// The formulas of a preset, keyed by their paths under `protocol`, in file order.
     public static SequencedMap<String, Formula> formulas(String name) {
         var formulas = new LinkedHashMap<String, Formula>();
-        collect("", written(name).get(PROTOCOL).orElseThrow(), formulas);
+        collectFormulas("", rawPreset(name).get(PROTOCOL).orElseThrow(), formulas);
         return formulas;
     }
 
-    private static void collect(String path, Yaml node, Map<String, Formula> formulas) {
+    private static void collectFormulas(String path, Yaml node, Map<String, Formula> formulas) {
         switch (node) {
-            case Scalar(_, var text, _) when Formula.is(text) ->
+            case Scalar(_, var text, _) when Formula.isFormula(text) ->
                     formulas.put(path.substring(1), new Formula(text));
             case Mapping(_, var entries) ->
-                    entries.forEach(e -> collect(path + "." + e.name(), e.value(), formulas));
+                    entries.forEach(
+                            e -> collectFormulas(path + "." + e.name(), e.value(), formulas));
             default -> {}
         }
     }
 
     /// A preset with its formulas evaluated for the given parameters and the defaults of the
     /// others.
-    private static Mapping filled(String name, Map<String, ParameterValue> given) {
-        var preset = written(name);
+    private static Mapping evaluateFormulas(String name, Map<String, ParameterValue> given) {
+        var preset = rawPreset(name);
         var parameters = withDefaults(name, given);
-        return (Mapping) filled(preset, parameters);
+        return (Mapping) evaluateFormulas(preset, parameters);
     }
 
     /// All parameters of a preset: those that are given, and the defaults of the others.
@@ -210,12 +216,13 @@ public final class Presets {
                         values.putIfAbsent(
                                 key,
                                 parameter.isDerived()
-                                        ? new Formula("= " + parameter.is()).begin(values)
+                                        ? new Formula("= " + parameter.is())
+                                                .evaluateLowerBound(values)
                                         : parameter.read(parameter.is())));
         return values;
     }
 
-    private static Scalar reckoned(Place place, String text) {
+    private static Scalar typedScalar(Place place, String text) {
         var type =
                 text.matches("[0-9]+")
                         ? Yaml.Type.INTEGER
@@ -231,30 +238,38 @@ public final class Presets {
     /// The parameters of a preset, keyed by their names in the system's configuration files.
     public static SequencedMap<String, Parameter> parameters(String name) {
         var parameters = new LinkedHashMap<String, Parameter>();
-        if (written(name).get("parameters").orElse(null) instanceof Mapping(_, var entries)) {
+        if (rawPreset(name).get("parameters").orElse(null) instanceof Mapping(_, var entries)) {
             entries.forEach(entry ->
                     parameters.put(
-                            entry.name(), bound(Parameter.class, entry.value(), entry.name())));
+                            entry.name(), bind(Parameter.class, entry.value(), entry.name())));
         }
         return parameters;
     }
 
-    private static Mapping written(String name) {
+    private static Mapping rawPreset(String name) {
         return (Mapping) all().get(name).orElseThrow();
     }
 
-    private static Yaml filled(Yaml node, Map<String, ParameterValue> parameters) {
+    private static Yaml evaluateFormulas(Yaml node, Map<String, ParameterValue> parameters) {
         return switch (node) {
             case Scalar(var place, var text, _) ->
-                    Formula.is(text) ? reckoned(place, new Formula(text).fill(parameters)) : node;
+                    Formula.isFormula(text)
+                            ? typedScalar(place, new Formula(text).evaluateToText(parameters))
+                            : node;
             case Sequence(var place, var items) ->
                     new Sequence(
-                            place, items.stream().map(item -> filled(item, parameters)).toList());
+                            place,
+                            items.stream()
+                                    .map(item -> evaluateFormulas(item, parameters))
+                                    .toList());
             case Mapping(var place, var entries) ->
                     new Mapping(
                             place,
                             entries.stream()
-                                    .map(e -> new Entry(e.key(), filled(e.value(), parameters)))
+                                    .map(e ->
+                                            new Entry(
+                                                    e.key(),
+                                                    evaluateFormulas(e.value(), parameters)))
                                     .toList());
         };
     }

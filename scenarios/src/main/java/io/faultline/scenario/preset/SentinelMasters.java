@@ -27,11 +27,11 @@ final class SentinelMasters {
     ///
     /// @param master the master that the scenario names; required if the masters' settings differ
     /// @param named where the scenario names the file
-    static List<ConfigEntry> choose(
+    static List<ConfigEntry> filterByMaster(
             List<ConfigEntry> entries, Optional<Scalar> master, Place named) {
         var masters = new LinkedHashMap<String, Map<String, String>>();
         entries.stream()
-                .filter(SentinelMasters::isOfMaster)
+                .filter(SentinelMasters::isPerMasterSetting)
                 .forEach(entry ->
                         masters.computeIfAbsent(entry.scope(), _ -> new TreeMap<>())
                                 .put(entry.key(), entry.value()));
@@ -52,11 +52,11 @@ final class SentinelMasters {
         var chosen =
                 master.map(Scalar::text).or(() -> masters.keySet().stream().findFirst()).orElse("");
         return entries.stream()
-                .filter(entry -> !isOfMaster(entry) || entry.scope().equals(chosen))
+                .filter(entry -> !isPerMasterSetting(entry) || entry.scope().equals(chosen))
                 .toList();
     }
 
-    private static boolean isOfMaster(ConfigEntry entry) {
+    private static boolean isPerMasterSetting(ConfigEntry entry) {
         return KEYS.contains(entry.key()) && !entry.value().isEmpty();
     }
 }

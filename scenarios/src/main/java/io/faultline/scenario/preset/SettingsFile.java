@@ -22,27 +22,27 @@ import java.util.stream.Stream;
 /// or unreadable values, and notes for the user which values were read, ignored or left at their
 /// defaults.
 final class SettingsFile {
-    private static final int MOST_IGNORED = 3;
+    private static final int MAX_IGNORED_LISTED = 3;
 
     private final Request request;
     private final ConfigFileLayout layout;
     private final List<ConfigEntry> entries;
-    private final boolean isOfSystem;
+    private final boolean isRecognisedLayout;
     private final Map<String, ParameterValue> parameters = new HashMap<>(); // has no order
     private final List<String> notes = new ArrayList<>();
-    private int found;
+    private int foundCount;
 
     /// A scenario's request to read a configuration file.
     ///
-    /// @param named the file name as written in the scenario
+    /// @param fileReference the file name as written in the scenario
     /// @param master the Sentinel master that the scenario selects
-    /// @param overridden the parameters that the scenario sets itself
+    /// @param overriddenParameters the parameters that the scenario sets itself
     record Request(
             String preset,
             ConfigFile file,
-            Scalar named,
+            Scalar fileReference,
             Optional<Scalar> master,
-            Set<String> overridden) {}
+            Set<String> overriddenParameters) {}
 
     private SettingsFile(Request request, ConfigFileLayout layout, ConfigFormat format) {
         this.request = request;
@@ -50,19 +50,20 @@ final class SettingsFile {
         var all = format.read(request.file());
         this.entries =
                 request.preset().equals(SentinelMasters.PRESET)
-                        ? SentinelMasters.choose(all, request.master(), request.named().place())
+                        ? SentinelMasters.filterByMaster(
+                                all, request.master(), request.fileReference().place())
                         : all;
-        this.isOfSystem = layout.recognises(entries);
+        this.isRecognisedLayout = layout.recognises(entries);
         var known = Presets.parameters(request.preset());
-        known.forEach(this::take);
-        if (found == 0 && !isOfSystem && !entries.isEmpty()) {
+        known.forEach(this::readParameter);
+        if (foundCount == 0 && !isRecognisedLayout && !entries.isEmpty()) {
             throw new ConfigException(
-                    request.named().place(),
+                    request.fileReference().place(),
                     ("%s has none of the settings that preset '%s' uses (%s) and does not look like"
                          + " a configuration file of that system; remove 'file' to use the"
                          + " defaults")
                             .formatted(
-                                    request.named().text(),
+                                    request.fileReference().text(),
                                     request.preset(),
                                     String.join(", ", known.keySet())));
         }
@@ -81,12 +82,14 @@ final class SettingsFile {
         } catch (ConfigException e) {
             boolean isScript = format == ConfigFormat.JSON && request.preset().equals("mongodb");
             boolean isGuess =
-                    format == ConfigFormat.YAML && !ConfigFormat.isNamedBy(request.file());
+                    format == ConfigFormat.YAML
+                            && !ConfigFormat.isDeterminedByExtension(request.file());
             return asPlainList(request, layout)
                     .filter(plain ->
                             isScript
-                                    || plain.found > 0
-                                            && (isGuess || plain.found == plain.entries.size()))
+                                    || plain.foundCount > 0
+                                            && (isGuess
+                                                    || plain.foundCount == plain.entries.size()))
                     .orElseThrow(() -> e);
         }
     }
@@ -108,18 +111,18 @@ final class SettingsFile {
         return notes;
     }
 
-    private void take(String name, Parameter parameter) {
+    private void readParameter(String name, Parameter parameter) {
         var paths = layout.paths(name);
         var candidates =
                 candidates(
-                        isOfSystem
+                        isRecognisedLayout
                                 ? paths
                                 : Stream.concat(
                                                 paths.stream(),
-                                                layout.shortPaths(name, parameter).stream())
+                                                layout.fallbackPaths(name, parameter).stream())
                                         .toList());
-        found += candidates.isEmpty() ? 0 : 1;
-        if (request.overridden().contains(name)) {
+        foundCount += candidates.isEmpty() ? 0 : 1;
+        if (request.overriddenParameters().contains(name)) {
             candidates.stream()
                     .limit(1)
                     .forEach(entry ->
@@ -127,23 +130,24 @@ final class SettingsFile {
                                     "the scenario overrides "
                                             + quoted(entry)
                                             + " from "
-                                            + entry.where()));
+                                            + entry.location()));
             return;
         }
         if (candidates.isEmpty()) {
-            refuseHidden(name, paths);
+            rejectEmbeddedSettings(name, paths);
         } else {
-            take(name, parameter, candidates);
+            readParameter(name, parameter, candidates);
         }
         var similar = KeyPath.of(name);
         entries.stream()
                 .filter(entry ->
-                        similar.is(entry.key())
+                        similar.matches(entry.key())
                                 || similar.isNestedIn(entry.key())
                                 || isMisspelt(entry, paths))
                 .filter(entry -> candidates.stream().noneMatch(it -> it.key().equals(entry.key())))
-                .limit(MOST_IGNORED)
-                .forEach(entry -> notes.add("ignored " + quoted(entry) + " in " + entry.where()));
+                .limit(MAX_IGNORED_LISTED)
+                .forEach(
+                        entry -> notes.add("ignored " + quoted(entry) + " in " + entry.location()));
     }
 
     /// Whether an entry's key contains one of the paths as a substring.
@@ -151,7 +155,7 @@ final class SettingsFile {
         return paths.stream().anyMatch(path -> path.mayBeNested() && path.occursIn(entry.key()));
     }
 
-    private void take(String name, Parameter parameter, List<ConfigEntry> candidates) {
+    private void readParameter(String name, Parameter parameter, List<ConfigEntry> candidates) {
         var first = candidates.getFirst();
         var value = value(name, parameter, first);
         for (var other : candidates) {
@@ -160,7 +164,10 @@ final class SettingsFile {
                         other.place(),
                         "%s differs from %s in %s; %s"
                                 .formatted(
-                                        quoted(other), quoted(first), first.where(), remedy(name)));
+                                        quoted(other),
+                                        quoted(first),
+                                        first.location(),
+                                        remedy(name)));
             }
         }
         value.ifPresent(amount -> {
@@ -171,7 +178,7 @@ final class SettingsFile {
                             .formatted(
                                     quoted(first),
                                     isPlain ? "" : " (" + amount.text() + ")",
-                                    first.where()));
+                                    first.location()));
         });
     }
 
@@ -179,9 +186,9 @@ final class SettingsFile {
     /// scope.
     private List<ConfigEntry> candidates(List<KeyPath> paths) {
         for (var path : paths) {
-            var matches = last(path::is);
+            var matches = lastEntries(path::matches);
             if (matches.isEmpty() && path.mayBeNested()) {
-                matches = last(path::isNestedIn);
+                matches = lastEntries(path::isNestedIn);
             }
             if (!matches.isEmpty()) {
                 return matches;
@@ -190,7 +197,7 @@ final class SettingsFile {
         return List.of();
     }
 
-    private List<ConfigEntry> last(Predicate<String> isKey) {
+    private List<ConfigEntry> lastEntries(Predicate<String> isKey) {
         var last = new LinkedHashMap<List<Object>, ConfigEntry>();
         entries.stream()
                 .filter(entry -> !entry.value().isBlank() && isKey.test(entry.key()))
@@ -212,13 +219,13 @@ final class SettingsFile {
 
     /// Rejects a file that may set a parameter in an unsupported way: inside a string value, or in
     /// a block that is substituted from elsewhere.
-    private void refuseHidden(String name, List<KeyPath> paths) {
+    private void rejectEmbeddedSettings(String name, List<KeyPath> paths) {
         for (var entry : entries) {
             for (var path : paths) {
                 if (path.mayBeNested() && path.occursIn(entry.value())
                         || !path.mayBeNested()
                                 && entry.value().contains("${")
-                                && path.isBelow(entry.key())) {
+                                && path.hasPrefix(entry.key())) {
                     throw new ConfigException(
                             entry.place(),
                             ("cannot tell whether the value of '%s' sets %s, because its syntax"
@@ -238,7 +245,7 @@ final class SettingsFile {
                 known.keySet().stream()
                         .filter(name ->
                                 !parameters.containsKey(name)
-                                        && !request.overridden().contains(name))
+                                        && !request.overriddenParameters().contains(name))
                         .map(name -> name + " = " + known.get(name).is())
                         .collect(Collectors.joining(", "));
         if (!defaults.isEmpty()) {
@@ -246,7 +253,7 @@ final class SettingsFile {
                     "%s leaves %s at the default: %s"
                             .formatted(
                                     request.file().name(),
-                                    found == 0 ? "everything" : "the rest",
+                                    foundCount == 0 ? "everything" : "the rest",
                                     defaults));
         }
     }

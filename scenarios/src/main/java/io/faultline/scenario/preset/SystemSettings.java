@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 /// uses. Model settings that the scenario overrides are not derived from the system's.
 public final class SystemSettings {
 
-    private static final Pattern NAMES_ITS_UNIT = Pattern.compile("(?i).*([._]ms|millis|seconds)");
+    private static final Pattern NAME_WITH_UNIT = Pattern.compile("(?i).*([._]ms|millis|seconds)");
 
     /// Values with two significant digits, in ascending order; as nanoseconds, up to 27 hours.
-    private static final List<Long> ROUND =
+    private static final List<Long> ROUND_VALUES =
             LongStream.iterate(1, scale -> scale <= 1_000_000_000_000L, scale -> scale * 10)
                     .flatMap(scale -> LongStream.range(1, 100).map(digits -> digits * scale))
                     .distinct()
@@ -32,21 +32,21 @@ public final class SystemSettings {
                     .toList();
 
     private final String preset;
-    private final Map<String, ParameterValue> given;
+    private final Map<String, ParameterValue> givenValues;
     private final SequencedMap<String, Parameter> parameters;
-    private final SequencedMap<String, Formula> derived = new LinkedHashMap<>();
+    private final SequencedMap<String, Formula> formulasByPath = new LinkedHashMap<>();
 
-    /// @param given the system's settings that are not at their defaults
+    /// @param givenValues the system's settings that are not at their defaults
     /// @param places where the scenario's settings come from
     public SystemSettings(
-            String preset, Map<String, ParameterValue> given, SettingLocations places) {
+            String preset, Map<String, ParameterValue> givenValues, SettingLocations places) {
         this.preset = preset;
-        this.given = given;
+        this.givenValues = givenValues;
         this.parameters = Presets.parameters(preset);
         Presets.formulas(preset)
                 .forEach((path, formula) -> {
                     if (places.of("protocol." + path).flatMap(it -> it.preset()).isPresent()) {
-                        derived.put("protocol." + path, formula);
+                        formulasByPath.put("protocol." + path, formula);
                     }
                 });
     }
@@ -62,28 +62,29 @@ public final class SystemSettings {
 
     /// Whether a model setting is computed from the system's settings.
     public boolean derives(String path) {
-        return derived.containsKey(path);
+        return formulasByPath.containsKey(path);
     }
 
     /// The system's settings that determine a model setting, or any setting below a path. Boolean
     /// settings and defaults that are derived from another setting are omitted.
-    public List<String> behind(String path) {
-        return derived.entrySet().stream()
+    public List<String> sourceSettings(String path) {
+        return formulasByPath.entrySet().stream()
                 .filter(it -> it.getKey().equals(path) || it.getKey().startsWith(path + "."))
                 .flatMap(it -> names(it.getValue()))
-                .filter(name -> given.containsKey(name) || !parameters.get(name).isDerived())
+                .filter(name -> givenValues.containsKey(name) || !parameters.get(name).isDerived())
                 .distinct()
                 .toList();
     }
 
     /// The system's name for a model setting that has the same value, or whose range begins there.
     public Optional<String> nameOf(String path) {
-        return Optional.ofNullable(derived.get(path))
+        return Optional.ofNullable(formulasByPath.get(path))
                 .flatMap(formula ->
                         names(formula)
                                 .findFirst()
                                 .filter(name ->
-                                        formula.begin(values(Map.of())).equals(value(name))));
+                                        formula.evaluateLowerBound(values(Map.of()))
+                                                .equals(value(name))));
     }
 
     /// Reads a value of a setting; empty if it is malformed.
@@ -97,15 +98,17 @@ public final class SystemSettings {
 
     /// Formats a value: as a bare number if the name states the unit, as in `timeout.ms`.
     public String text(String name, ParameterValue value) {
-        return NAMES_ITS_UNIT.matcher(name).matches() ? bare(name, value) : value.text();
+        return NAME_WITH_UNIT.matcher(name).matches()
+                ? formatInSystemUnit(name, value)
+                : value.text();
     }
 
     /// Formats a value in the system's own unit, if it is a whole number of them.
-    public String bare(String name, ParameterValue value) {
+    public String formatInSystemUnit(String name, ParameterValue value) {
         if (parameters.get(name).is().matches("true|false")) {
             return String.valueOf(value.value() != 0);
         }
-        double count = value.value() / unit(name);
+        double count = value.value() / unitNanos(name);
         return count == Math.rint(count)
                 ? BigDecimal.valueOf((long) count).toPlainString()
                 : value.text();
@@ -113,7 +116,7 @@ public final class SystemSettings {
 
     /// All settings of the system, with some changes applied.
     private Map<String, ParameterValue> values(Map<String, ParameterValue> changes) {
-        var all = new LinkedHashMap<>(given);
+        var all = new LinkedHashMap<>(givenValues);
         all.putAll(changes);
         return Presets.withDefaults(preset, all);
     }
@@ -125,7 +128,7 @@ public final class SystemSettings {
     /// @return empty if the system cannot be configured that way
     public Optional<Map<String, ParameterValue>> solve(
             String path, double bound, boolean isMinimum, Map<String, ParameterValue> changes) {
-        var formula = derived.get(path);
+        var formula = formulasByPath.get(path);
         var unlimited = new Formula(formula.text().split(" \\.\\. | at ")[0]);
         var solutions = new ArrayList<Map<String, ParameterValue>>();
         for (var name : names(unlimited).toList()) {
@@ -140,7 +143,9 @@ public final class SystemSettings {
                                     .ifPresent(solutions::add));
         }
         return solutions.stream()
-                .min(Comparator.comparing(this::slowsHeartbeats).thenComparing(this::effects));
+                .min(
+                        Comparator.comparing(this::slowsHeartbeats)
+                                .thenComparing(this::countAffectedSettings));
     }
 
     /// Bisects the round values of one setting. Formulas grow with the settings that matter here.
@@ -154,15 +159,18 @@ public final class SystemSettings {
         DoublePredicate fits =
                 value -> {
                     var tried = with(changes, name, new ParameterValue(value, today.isTime()));
-                    double result = formula.begin(values(tried)).value();
+                    double result = formula.evaluateLowerBound(values(tried)).value();
                     return isMinimum ? result >= bound : result <= bound;
                 };
         if (fits.test(today.value())) {
             return Optional.of(changes);
         }
-        long step = Presets.defaults(preset).get(name).value() % unit(name) == 0 ? unit(name) : 1;
+        long step =
+                Presets.defaults(preset).get(name).value() % unitNanos(name) == 0
+                        ? unitNanos(name)
+                        : 1;
         var candidates =
-                (isMinimum ? ROUND : ROUND.reversed())
+                (isMinimum ? ROUND_VALUES : ROUND_VALUES.reversed())
                         .stream()
                                 .filter(it -> it % step == 0 && isMinimum == it > today.value())
                                 .toList();
@@ -193,18 +201,19 @@ public final class SystemSettings {
     }
 
     private boolean slowsHeartbeats(Map<String, ParameterValue> changes) {
-        return derived.entrySet().stream()
+        return formulasByPath.entrySet().stream()
                 .filter(it -> it.getKey().endsWith(".heartbeat") || it.getKey().endsWith(".renew"))
                 .map(Map.Entry::getValue)
                 .anyMatch(it ->
-                        it.begin(values(changes)).value() > it.begin(values(Map.of())).value());
+                        it.evaluateLowerBound(values(changes)).value()
+                                > it.evaluateLowerBound(values(Map.of())).value());
     }
 
-    private long effects(Map<String, ParameterValue> changes) {
+    private long countAffectedSettings(Map<String, ParameterValue> changes) {
         var before = values(Map.of());
         var after = values(changes);
-        return derived.values().stream()
-                .filter(it -> !it.fill(before).equals(it.fill(after)))
+        return formulasByPath.values().stream()
+                .filter(it -> !it.evaluateToText(before).equals(it.evaluateToText(after)))
                 .count();
     }
 
@@ -216,7 +225,7 @@ public final class SystemSettings {
     }
 
     /// The unit of a bare number, in nanoseconds; 1 if the setting is not a duration.
-    private long unit(String name) {
+    private long unitNanos(String name) {
         return parameters
                 .get(name)
                 .unit()

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 /// Rewrites the paths of the `-javaagent` options in a scenario, both in `jvmOptions` and in the
 /// JVM's option environment variables.
 ///
-/// @param change maps a path to its replacement; applied only if the old or the new path is the
-///   absolute path of an existing file, since other paths refer to the program's class path or
+/// @param pathRewriter maps a path to its replacement; applied only if the old or the new path is
+///   the absolute path of an existing file, since other paths refer to the program's class path or
 ///   files
-public record AgentPaths(UnaryOperator<String> change) {
+public record AgentPaths(UnaryOperator<String> pathRewriter) {
 
     private static final String OPTION = "-javaagent:";
     private static final String OPTIONS = "jvmOptions";
@@ -27,38 +27,39 @@ public record AgentPaths(UnaryOperator<String> change) {
     public Mapping in(Mapping settings) {
         var changed =
                 settings.get(OPTIONS)
-                        .map(it -> settings.with(OPTIONS, inList(it)))
+                        .map(it -> settings.with(OPTIONS, rewriteList(it)))
                         .orElse(settings);
         if (!(settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment)) {
             return changed;
         }
         var variables = environment;
-        for (var name : ProgramLaunch.VARIABLES) {
+        for (var name : ProgramLaunch.OPTION_VARIABLES) {
             if (environment.get(name).orElse(null)
                     instanceof Scalar(var place, var text, var type)) {
-                variables = variables.with(name, new Scalar(place, inVariable(text), type));
+                variables = variables.with(name, new Scalar(place, rewriteVariable(text), type));
             }
         }
         return changed.with(ENVIRONMENT, variables);
     }
 
-    private Yaml inList(Yaml options) {
+    private Yaml rewriteList(Yaml options) {
         return switch (options) {
             case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(this::inList).toList());
-            case Scalar(var place, var text, var type) -> new Scalar(place, inOption(text), type);
+                    new Sequence(place, items.stream().map(this::rewriteList).toList());
+            case Scalar(var place, var text, var type) ->
+                    new Scalar(place, rewriteOption(text), type);
             default -> options;
         };
     }
 
-    String inVariable(String text) {
+    String rewriteVariable(String text) {
         List<String> words;
         try {
             words = JvmOptions.split(text);
         } catch (IllegalArgumentException _) {
             return text; // JvmOptionSettings reports it.
         }
-        var changed = words.stream().map(this::inOption).toList();
+        var changed = words.stream().map(this::rewriteOption).toList();
         return changed.equals(words)
                 ? text
                 : changed.stream().map(AgentPaths::quoted).collect(Collectors.joining(" "));
@@ -70,12 +71,12 @@ public record AgentPaths(UnaryOperator<String> change) {
                 : word;
     }
 
-    String inOption(String option) {
+    String rewriteOption(String option) {
         if (!option.startsWith(OPTION)) {
             return option;
         }
         var path = option.substring(OPTION.length()).split("=", 2)[0];
-        var other = path.isEmpty() || path.indexOf('\0') >= 0 ? path : change.apply(path);
+        var other = path.isEmpty() || path.indexOf('\0') >= 0 ? path : pathRewriter.apply(path);
         return isRealFile(path) || isRealFile(other)
                 ? OPTION + other + option.substring(OPTION.length() + path.length())
                 : option;

@@ -35,17 +35,17 @@ public final class AssertionCalls {
     private static final String SDK = "com/antithesis/sdk/";
     private static final String ASSERT = SDK + "Assert";
     private static final String LIFECYCLE = SDK + "Lifecycle";
-    private static final String CLASS = ".class";
-    private static final String JAR = ".jar";
+    private static final String CLASS_SUFFIX = ".class";
+    private static final String JAR_SUFFIX = ".jar";
 
-    private static final Map<Build, Boolean> HAS_SDK = new ConcurrentHashMap<>();
-    private static final Map<Build, AssertionCalls> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<Build, Boolean> HAS_SDK_CACHE = new ConcurrentHashMap<>();
+    private static final Map<Build, AssertionCalls> SCAN_CACHE = new ConcurrentHashMap<>();
 
-    private final List<Assertion> named = new ArrayList<>();
-    private final List<Unnamed> unnamed = new ArrayList<>();
+    private final List<Assertion> namedAssertions = new ArrayList<>();
+    private final List<Unnamed> unnamedAssertions = new ArrayList<>();
 
     /// A cache key: a jar or directory, and the latest modification time of its files.
-    private record Build(Path place, FileTime written) {}
+    private record Build(Path path, FileTime lastModified) {}
 
     private AssertionCalls() {}
 
@@ -58,26 +58,28 @@ public final class AssertionCalls {
                         .filter(places -> places.stream().anyMatch(AssertionCalls::hasSdk))
                         .flatMap(List::stream)
                         .distinct()
-                        .map(place -> KNOWN.computeIfAbsent(build(place), _ -> read(place)))
+                        .map(place -> SCAN_CACHE.computeIfAbsent(cacheKey(place), _ -> read(place)))
                         .toList();
         return new Assertions(
-                found.stream().flatMap(it -> it.named.stream()).distinct().toList(),
-                found.stream().flatMap(it -> it.unnamed.stream()).distinct().toList());
+                found.stream().flatMap(it -> it.namedAssertions.stream()).distinct().toList(),
+                found.stream().flatMap(it -> it.unnamedAssertions.stream()).distinct().toList());
     }
 
     private static boolean hasSdk(Path place) {
         return Files.isDirectory(place)
-                ? Files.exists(place.resolve(ASSERT + CLASS))
-                : HAS_SDK.computeIfAbsent(build(place), _ -> jarHasSdk(place));
+                ? Files.exists(place.resolve(ASSERT + CLASS_SUFFIX))
+                : HAS_SDK_CACHE.computeIfAbsent(cacheKey(place), _ -> jarHasSdk(place));
     }
 
     private static boolean jarHasSdk(Path place) {
         try (var jar = new ZipFile(place.toFile())) {
             for (var entry : Collections.list(jar.entries())) {
                 // The names of a nested jar's entries are not compressed.
-                if (entry.getName().endsWith(ASSERT + CLASS)
-                        || entry.getName().endsWith(JAR)
-                                && has(jar.getInputStream(entry).readAllBytes(), ASSERT + CLASS)) {
+                if (entry.getName().endsWith(ASSERT + CLASS_SUFFIX)
+                        || entry.getName().endsWith(JAR_SUFFIX)
+                                && containsText(
+                                        jar.getInputStream(entry).readAllBytes(),
+                                        ASSERT + CLASS_SUFFIX)) {
                     return true;
                 }
             }
@@ -87,11 +89,11 @@ public final class AssertionCalls {
         }
     }
 
-    private static boolean has(byte[] bytes, String text) {
+    private static boolean containsText(byte[] bytes, String text) {
         return new String(bytes, StandardCharsets.ISO_8859_1).contains(text);
     }
 
-    private static Build build(Path place) {
+    private static Build cacheKey(Path place) {
         try (var files = Files.walk(place)) {
             return new Build(
                     place,
@@ -108,7 +110,7 @@ public final class AssertionCalls {
         try {
             if (Files.isDirectory(place)) {
                 for (var file : Directories.files(place).stream().sorted().toList()) {
-                    if (file.toString().endsWith(CLASS)) {
+                    if (file.toString().endsWith(CLASS_SUFFIX)) {
                         calls.readClass(Files.readAllBytes(file));
                     }
                 }
@@ -124,9 +126,9 @@ public final class AssertionCalls {
     private void readJar(Path place) throws IOException {
         try (var jar = new ZipFile(place.toFile())) {
             for (var entry : Collections.list(jar.entries())) {
-                if (entry.getName().endsWith(CLASS)) {
+                if (entry.getName().endsWith(CLASS_SUFFIX)) {
                     readClass(jar.getInputStream(entry).readAllBytes());
-                } else if (entry.getName().endsWith(JAR)) {
+                } else if (entry.getName().endsWith(JAR_SUFFIX)) {
                     readNested(jar.getInputStream(entry).readAllBytes());
                 }
             }
@@ -136,7 +138,7 @@ public final class AssertionCalls {
     private void readNested(byte[] bytes) throws IOException {
         try (var jar = new ZipInputStream(new ByteArrayInputStream(bytes))) {
             for (var entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
-                if (entry.getName().endsWith(CLASS)) {
+                if (entry.getName().endsWith(CLASS_SUFFIX)) {
                     readClass(jar.readAllBytes());
                 }
             }
@@ -144,7 +146,7 @@ public final class AssertionCalls {
     }
 
     private void readClass(byte[] bytes) {
-        if (!has(bytes, SDK)) {
+        if (!containsText(bytes, SDK)) {
             return;
         }
         var type = ClassFile.of().parse(bytes);
@@ -167,24 +169,25 @@ public final class AssertionCalls {
         var owner = call.instruction().owner().asInternalName();
         var method = call.instruction().name().stringValue();
         if (owner.equals(LIFECYCLE) && method.equals("setupComplete")) {
-            named.add(Assertion.SETUP);
+            namedAssertions.add(Assertion.SETUP_COMPLETE);
         }
-        demand(method)
+        assertionType(method)
                 .filter(_ -> owner.equals(ASSERT))
                 .ifPresent(demand ->
                         call.slots()
                                 .get(call.slots().size() - 2)
                                 .ifPresentOrElse(
-                                        message -> named.add(new Assertion(demand, message)),
+                                        message ->
+                                                namedAssertions.add(new Assertion(demand, message)),
                                         () ->
-                                                unnamed.add(
+                                                unnamedAssertions.add(
                                                         new Unnamed(
                                                                 demand,
                                                                 file + ":" + call.line()))));
     }
 
     /// The assertion type of an SDK method; for example, `alwaysLessThan` is a kind of `always`.
-    private static Optional<AssertionType> demand(String method) {
+    private static Optional<AssertionType> assertionType(String method) {
         return switch (method) {
             case "alwaysOrUnreachable" -> Optional.of(AssertionType.ALWAYS_OR_UNREACHABLE);
             case "reachable" -> Optional.of(AssertionType.REACHABLE);

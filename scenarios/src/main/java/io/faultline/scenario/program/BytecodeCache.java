@@ -34,7 +34,7 @@ final class BytecodeCache implements PythonBytecode.Compiler {
     private final Map<String, BytecodeCompiler> compilers = new HashMap<>(); // never iterated
 
     /// The files that this JVM has written or verified, by their keys; never iterated.
-    private final Map<String, Path> verified = new HashMap<>();
+    private final Map<String, Path> verifiedFiles = new HashMap<>();
 
     BytecodeCache(Supplier<Path> directory) {
         this.directory = directory;
@@ -52,7 +52,7 @@ final class BytecodeCache implements PythonBytecode.Compiler {
                         wanted.source(),
                         wanted.tag(),
                         wanted.optimization() + " " + isChecked);
-        var known = verified.get(key);
+        var known = verifiedFiles.get(key);
         if (known != null && Files.exists(known)) {
             return Optional.of(known);
         }
@@ -65,7 +65,7 @@ final class BytecodeCache implements PythonBytecode.Compiler {
                 }
                 store(file, bytecode.get());
             }
-            verified.put(key, file);
+            verifiedFiles.put(key, file);
             return Optional.of(file);
         } catch (IOException e) {
             compilers.remove(build);

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 /// syntax, follows manifest `Class-Path` attributes, and converts between absolute paths and paths
 /// relative to a scenario file.
 ///
-/// @param places jars and directories
-public record ClassPath(List<Path> places) {
+/// @param entries jars and directories
+public record ClassPath(List<Path> entries) {
 
-    private static final String ALL = "*";
-    private static final String UP = "..";
+    private static final String WILDCARD = "*";
+    private static final String PARENT_DIRECTORY = "..";
     private static final FileMemo<Path, List<String>> MANIFESTS = new FileMemo<>();
 
     /// Parses a class path in Java's syntax: `lib/*` stands for all jars in a directory, here
@@ -42,7 +42,8 @@ public record ClassPath(List<Path> places) {
         var places = new ArrayList<Path>();
         for (var part : text.split(File.pathSeparator)) {
             if (!part.isEmpty()) {
-                places.addAll(part.endsWith(ALL) ? jars(part, whence) : place(part, whence));
+                places.addAll(
+                        part.endsWith(WILDCARD) ? jars(part, whence) : existingEntry(part, whence));
             }
         }
         return new ClassPath(List.copyOf(places));
@@ -51,24 +52,24 @@ public record ClassPath(List<Path> places) {
     /// Makes every entry of a class path absolute.
     ///
     /// @param folder the directory against which relative entries are resolved
-    public static String inFull(String text, Path folder) {
-        return changed(text, place -> inFull(place, folder));
+    public static String toAbsolute(String text, Path folder) {
+        return mapEntries(text, place -> toAbsolute(place, folder));
     }
 
     /// Resolves a path that is written in a file in the given directory.
     ///
-    /// If the file was moved out of its project after [#seenFrom], the relative path no longer
+    /// If the file was moved out of its project after [#relativeTo], the relative path no longer
     /// leads to the project. The path is then resolved against the working directory, or else
     /// replaced by one of the [InputCopies].
-    static Path inFull(Path place, Path folder) {
+    static Path toAbsolute(Path place, Path folder) {
         var original = original(place, folder);
-        return InputCopies.replacing(original, place, folder).orElse(original);
+        return InputCopies.replacementFor(original, place, folder).orElse(original);
     }
 
     private static Path original(Path place, Path folder) {
         var there = folder.resolve(place).toAbsolutePath().normalize();
         int up = 0;
-        while (up < place.getNameCount() && place.getName(up).toString().equals(UP)) {
+        while (up < place.getNameCount() && place.getName(up).toString().equals(PARENT_DIRECTORY)) {
             up++;
         }
         if (up == 0 || up == place.getNameCount() || Files.exists(there)) {
@@ -83,12 +84,12 @@ public record ClassPath(List<Path> places) {
     ///
     /// @param text the paths, as written in the file
     /// @param folder the directory of the file
-    static String ifMoved(String text, Path folder) {
+    static String movedFileHint(String text, Path folder) {
         boolean isInProject =
                 folder.toAbsolutePath().normalize().startsWith(Path.of("").toAbsolutePath());
         return isInProject
                         || Stream.of(text.split(File.pathSeparator))
-                                .noneMatch(it -> it.startsWith(UP))
+                                .noneMatch(it -> it.startsWith(PARENT_DIRECTORY))
                 ? ""
                 : "; if this file was moved out of its project, run the command in the project"
                         + " directory";
@@ -97,13 +98,13 @@ public record ClassPath(List<Path> places) {
     /// Rewrites a class path for storage in a file in the given directory. Projects are shared as a
     /// whole, and the working directory is taken as the project root. So an entry becomes relative
     /// if both the entry and the file are inside the project, and stays absolute otherwise. A path
-    /// that leads upwards always passes through the project root, so that [#inFull] can resolve the
-    /// remainder from there.
-    public static String seenFrom(Path folder, String text) {
-        return changed(text, place -> seenFrom(folder, place));
+    /// that leads upwards always passes through the project root, so that [#toAbsolute] can resolve
+    /// the remainder from there.
+    public static String relativeTo(Path folder, String text) {
+        return mapEntries(text, place -> relativeTo(folder, place));
     }
 
-    static Path seenFrom(Path folder, Path place) {
+    static Path relativeTo(Path folder, Path place) {
         var project = Path.of("").toAbsolutePath();
         var from = folder.toAbsolutePath().normalize();
         if (!place.startsWith(project) || !from.startsWith(project)) {
@@ -114,32 +115,32 @@ public record ClassPath(List<Path> places) {
                 : from.relativize(project).resolve(project.relativize(place));
     }
 
-    private static String changed(String text, UnaryOperator<Path> change) {
+    private static String mapEntries(String text, UnaryOperator<Path> change) {
         return Arrays.stream(text.split(File.pathSeparator))
                 .filter(part -> !part.isEmpty())
                 .map(part -> {
-                    boolean isAll = part.endsWith(ALL);
-                    var name = isAll ? part.substring(0, part.length() - ALL.length()) : part;
+                    boolean isAll = part.endsWith(WILDCARD);
+                    var name = isAll ? part.substring(0, part.length() - WILDCARD.length()) : part;
                     var place = change.apply(Path.of(name)).toString();
                     return isAll
-                            ? (place.isEmpty() ? "" : place + File.separator) + ALL
+                            ? (place.isEmpty() ? "" : place + File.separator) + WILDCARD
                             : place.isEmpty() ? "." : place;
                 })
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static List<Path> place(String part, String whence) {
+    private static List<Path> existingEntry(String part, String whence) {
         var place = Path.of(part);
         if (!Files.exists(place)) {
             throw new IllegalArgumentException(
                     "%s names '%s', but there is no such jar or directory%s"
-                            .formatted(whence, part, hint(place)));
+                            .formatted(whence, part, missingPathHint(place)));
         }
         return List.of(place);
     }
 
     /// A hint for a missing path: a similarly named sibling, or else the command that builds it.
-    static String hint(Path missing) {
+    static String missingPathHint(Path missing) {
         var at = missing.toAbsolutePath().normalize();
         while (!Files.exists(at.getParent())) {
             at = at.getParent();
@@ -147,7 +148,7 @@ public record ClassPath(List<Path> places) {
         try (var beside = Files.list(at.getParent())) {
             var names = beside.map(it -> it.getFileName().toString()).sorted().toList();
             var meant = Names.hint(at.getFileName().toString(), names);
-            return meant.isEmpty() || BuildTool.isOutput(at)
+            return meant.isEmpty() || BuildTool.isOutputDirectory(at)
                     ? BuildTool.commandFor(at).map(" — build it with '%s'"::formatted).orElse("")
                     : meant;
         } catch (IOException e) {
@@ -156,7 +157,7 @@ public record ClassPath(List<Path> places) {
     }
 
     private static List<Path> jars(String part, String whence) {
-        var folder = Path.of(part.substring(0, part.length() - ALL.length()));
+        var folder = Path.of(part.substring(0, part.length() - WILDCARD.length()));
         try (var files = Files.newDirectoryStream(folder, "*.{jar,JAR}")) {
             var jars = new ArrayList<Path>();
             files.forEach(jars::add);
@@ -169,7 +170,7 @@ public record ClassPath(List<Path> places) {
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "%s names '%s', but there is no such directory%s"
-                            .formatted(whence, part, hint(folder)),
+                            .formatted(whence, part, missingPathHint(folder)),
                     e);
         }
     }
@@ -177,7 +178,7 @@ public record ClassPath(List<Path> places) {
     /// The entries, plus those named by the `Class-Path` attributes of their manifests.
     public List<Path> withManifests() {
         var all = new LinkedHashSet<Path>();
-        places.forEach(place -> addWithManifest(place.toAbsolutePath().normalize(), all));
+        entries.forEach(place -> addWithManifest(place.toAbsolutePath().normalize(), all));
         return List.copyOf(all);
     }
 
@@ -208,7 +209,7 @@ public record ClassPath(List<Path> places) {
 
     /// Installs this class path as the context class loader of the current thread, and so of the
     /// threads that it starts.
-    public void use() {
-        Thread.currentThread().setContextClassLoader(OwnCode.loader(places));
+    public void installAsContextLoader() {
+        Thread.currentThread().setContextClassLoader(OwnCode.loader(entries));
     }
 }

@@ -30,8 +30,8 @@ final class ClusterRoles {
                             it.value() instanceof Mapping program && isCluster(program, service))) {
                 service.nativeServer()
                         .flatMap(NativeServer::role)
-                        .ifPresent(it ->
-                                rules.merge(it.getKey(), it.getValue(), ClusterRoles::either));
+                        .ifPresent(
+                                it -> rules.merge(it.getKey(), it.getValue(), ClusterRoles::anyOf));
             }
         }
         if (rules.isEmpty()
@@ -53,15 +53,15 @@ final class ClusterRoles {
                 && !count.text().equals("1");
     }
 
-    private static RoleRule either(RoleRule one, RoleRule other) {
+    private static RoleRule anyOf(RoleRule one, RoleRule other) {
         return new RoleRule(
                 Optional.empty(),
-                either(one.printed(), other.printed()),
-                either(one.until(), other.until()));
+                anyOf(one.printed(), other.printed()),
+                anyOf(one.until(), other.until()));
     }
 
     /// Combines two patterns of the form `/regex/` into their alternation.
-    private static Optional<String> either(Optional<String> one, Optional<String> other) {
+    private static Optional<String> anyOf(Optional<String> one, Optional<String> other) {
         return Stream.concat(one.stream(), other.stream())
                 .reduce((first, second) ->
                         first.substring(0, first.length() - 1) + "|" + second.substring(1));

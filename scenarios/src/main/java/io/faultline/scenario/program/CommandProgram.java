@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class CommandProgram {
 
     /// The working directory of every command.
-    public static final String DIRECTORY = "/app";
+    public static final String WORKING_DIRECTORY = "/app";
 
     /// Names the directory of the file to which the fallback SDK of Antithesis writes.
     public static final String SDK_DIRECTORY_VARIABLE = "ANTITHESIS_OUTPUT_DIR";
@@ -35,7 +35,7 @@ public final class CommandProgram {
     /// Default environment variables, as in container images. Python would otherwise buffer its
     /// logs, and lose them in a crash. The Antithesis SDKs would discard their assertions. Erlang's
     /// schedulers would busy-wait, with a system call in every round.
-    static final Map<String, String> DEFAULTS =
+    static final Map<String, String> DEFAULT_ENVIRONMENT =
             Map.of(
                     "LANG",
                     "C.UTF-8",
@@ -63,14 +63,14 @@ public final class CommandProgram {
     }
 
     /// The reason why the command cannot start; empty if it can.
-    Optional<String> mistake() {
+    Optional<String> validationError() {
         try {
             var steps =
                     settings.before().orElse(List.of()).stream()
                             .map(it -> it.command().orElseThrow());
             Stream.concat(settings.command().stream(), steps).forEach(this::executable);
             view.template();
-            return ServerChooser.obstacle().map("a command cannot run here: "::concat);
+            return ServerChooser.whyNativeUnsupported().map("a command cannot run here: "::concat);
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }
@@ -117,21 +117,21 @@ public final class CommandProgram {
         var installations =
                 Stream.concat(
                                 programs.stream().flatMap(ExecutableSearch::installations),
-                                search.givenDirectories().map(ExecutableSearch::home))
+                                search.pathDirectories().map(ExecutableSearch::installationRoot))
                         .filter(it ->
                                 !it.startsWith(view.directory())
                                         && !view.directory().startsWith(it))
                         .distinct()
                         .toList();
         var names = new Installations(installations);
-        var environment = new HashMap<>(DEFAULTS);
+        var environment = new HashMap<>(DEFAULT_ENVIRONMENT);
         environment.put(
                 "PATH",
                 Stream.concat(
                                 programs.stream()
                                         .map(Path::getParent)
                                         .filter(it -> it.endsWith("bin"))
-                                        .map(it -> seen(it, names)),
+                                        .map(it -> guestPath(it, names)),
                                 Stream.of(SYSTEM_PATH.split(":")))
                         .distinct()
                         .collect(Collectors.joining(":")));
@@ -140,19 +140,19 @@ public final class CommandProgram {
                 "PATH",
                 (_, path) ->
                         Stream.of(path.split(":", -1))
-                                .map(it -> it.startsWith("/") ? names.name(Path.of(it)) : it)
+                                .map(it -> it.startsWith("/") ? names.guestName(Path.of(it)) : it)
                                 .collect(Collectors.joining(":")));
         var arguments =
                 Stream.concat(
-                                Stream.of(seen(executable, names)),
+                                Stream.of(guestPath(executable, names)),
                                 words.stream().skip(1).map(Literal::text))
                         .toList();
-        return new NativeCommand(arguments, environment, installations).in(DIRECTORY);
+        return new NativeCommand(arguments, environment, installations).in(WORKING_DIRECTORY);
     }
 
-    private String seen(Path real, Installations installations) {
+    private String guestPath(Path real, Installations installations) {
         return real.startsWith(view.directory())
-                ? Path.of(DIRECTORY).resolve(view.directory().relativize(real)).toString()
-                : installations.name(real);
+                ? Path.of(WORKING_DIRECTORY).resolve(view.directory().relativize(real)).toString()
+                : installations.guestName(real);
     }
 }

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 /// Builds the root file system of a container from its image, its mounts and its `files`.
 final class ContainerLayout {
     /// What the engine provides instead of the image.
-    private static final List<String> PROVIDED =
+    private static final List<String> ENGINE_PROVIDED_PATHS =
             List.of(
                     "/dev",
                     "/proc",
@@ -48,7 +48,7 @@ final class ContainerLayout {
 
     private static ContainerRoot index(Image source) {
         var entries = new TreeMap<String, Entry>();
-        var contents = FileTree.canonical(source.contents().toString());
+        var contents = FileTree.canonical(source.contentDirectory().toString());
         for (var it : source.entries()) {
             var type =
                     switch (it.type()) {
@@ -61,19 +61,19 @@ final class ContainerLayout {
                     new Entry(
                             type,
                             new Ownership(it.uid(), it.gid(), it.mode()),
-                            TimeUnit.SECONDS.toNanos(it.modified()),
+                            TimeUnit.SECONDS.toNanos(it.modifiedTime()),
                             Origin.IMAGE,
                             type == FileType.REGULAR ? contents + "/" + it.target() : it.target()));
         }
         var index = new ContainerRoot(entries);
-        PROVIDED.forEach(index::remove);
-        index.put("/dev", Entry.directory(Ownership.ROOTS));
+        ENGINE_PROVIDED_PATHS.forEach(index::remove);
+        index.put("/dev", Entry.directory(Ownership.ROOT_OWNED_DIRECTORY));
         index.put(
                 "/etc/mtab",
                 new Entry(
                         FileType.LINK,
-                        Ownership.SHARED,
-                        HostFileSystem.INITIAL_TIME,
+                        Ownership.WORLD_WRITABLE_DIRECTORY,
+                        HostFileSystem.INITIAL_MTIME_NANOS,
                         Origin.IMAGE,
                         "/proc/mounts"));
         return index;
@@ -103,7 +103,7 @@ final class ContainerLayout {
                         user,
                         volume.isReadOnly() ? Origin.READ_ONLY : Origin.COPY);
                 if (root.isDirectory(target)) {
-                    root.keep(target);
+                    root.markAsVolume(target);
                 }
             }
         }
@@ -113,7 +113,7 @@ final class ContainerLayout {
     void add(Optional<ProgramFiles> files, String directory, ContainerUser user) {
         var base = root.resolve(directory);
         if (!root.isDirectory(base)) {
-            root.put(base, Entry.directory(Ownership.ROOTS));
+            root.put(base, Entry.directory(Ownership.ROOT_OWNED_DIRECTORY));
         }
         files.flatMap(ProgramFiles::folder)
                 .ifPresent(it -> copyContents(Path.of(it), base, user, Origin.COPY));
@@ -125,7 +125,7 @@ final class ContainerLayout {
                                 new Entry(
                                         FileType.REGULAR,
                                         ownership(user, text.text().startsWith("#!")),
-                                        HostFileSystem.INITIAL_TIME,
+                                        HostFileSystem.INITIAL_MTIME_NANOS,
                                         Origin.TEXT,
                                         text.text())));
     }
@@ -147,7 +147,7 @@ final class ContainerLayout {
     }
 
     private void copyContents(Path source, String target, ContainerUser user, Origin origin) {
-        var files = new ProjectView(source).everyFile();
+        var files = new ProjectView(source).templateWithPackages();
         var prefix = "/".equals(target) ? "" : target;
         files.directories().stream()
                 .filter(it -> !root.isDirectory(root.resolve(prefix + it)))
@@ -164,7 +164,11 @@ final class ContainerLayout {
                 .forEach((name, link) ->
                         root.put(
                                 root.resolve(prefix + name),
-                                entry(FileType.LINK, Ownership.SHARED, origin, link)));
+                                entry(
+                                        FileType.LINK,
+                                        Ownership.WORLD_WRITABLE_DIRECTORY,
+                                        origin,
+                                        link)));
     }
 
     /// Of the real permissions, only whether the owner may execute the file is the same in every
@@ -192,10 +196,12 @@ final class ContainerLayout {
 
     private static Ownership ownership(ContainerUser user, boolean isExecutable) {
         return new Ownership(
-                user.id(), user.group(), isExecutable ? Ownership.EXECUTABLE : Ownership.DATA);
+                user.id(),
+                user.group(),
+                isExecutable ? Ownership.EXECUTABLE_MODE : Ownership.DATA_FILE_MODE);
     }
 
     private static Entry entry(FileType type, Ownership ownership, Origin origin, String source) {
-        return new Entry(type, ownership, HostFileSystem.INITIAL_TIME, origin, source);
+        return new Entry(type, ownership, HostFileSystem.INITIAL_MTIME_NANOS, origin, source);
     }
 }

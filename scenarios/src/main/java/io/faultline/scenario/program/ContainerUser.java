@@ -19,48 +19,48 @@ import java.util.stream.Stream;
 /// runc does.
 record ContainerUser(int id, int group, List<Integer> groups, String home) {
     /// The fields of `passwd(5)` and `group(5)`.
-    private static final int ID = 2;
+    private static final int ID_FIELD = 2;
 
-    private static final int GROUP = 3;
-    private static final int MEMBERS = 3;
-    private static final int HOME = 5;
+    private static final int GROUP_FIELD = 3;
+    private static final int MEMBERS_FIELD = 3;
+    private static final int HOME_FIELD = 5;
 
     /// @param text as `USER` or `USER:GROUP`, each a name or a number; empty for root
     /// @throws IllegalArgumentException if the container has no such name
     static ContainerUser of(String text, ContainerRoot root) {
         var parts = text.split(":", 2);
         var user = parts[0].isEmpty() ? "0" : parts[0];
-        var account = find(table(root, "/etc/passwd", HOME), user);
-        var groups = table(root, "/etc/group", MEMBERS);
-        int id = number(account.map(it -> it.get(ID)).orElse(user), "user", "/etc/passwd");
+        var account = find(readTable(root, "/etc/passwd", HOME_FIELD), user);
+        var groups = readTable(root, "/etc/group", MEMBERS_FIELD);
+        int id = parseId(account.map(it -> it.get(ID_FIELD)).orElse(user), "user", "/etc/passwd");
         boolean namesGroup = parts.length > 1 && !parts[1].isEmpty();
         var groupText =
                 namesGroup
-                        ? find(groups, parts[1]).map(it -> it.get(ID)).orElse(parts[1])
-                        : account.map(it -> it.get(GROUP)).orElse("0");
-        int group = number(groupText, "group", "/etc/group");
+                        ? find(groups, parts[1]).map(it -> it.get(ID_FIELD)).orElse(parts[1])
+                        : account.map(it -> it.get(GROUP_FIELD)).orElse("0");
+        int group = parseId(groupText, "group", "/etc/group");
         var others =
                 account.filter(_ -> !namesGroup).stream()
                         .flatMap(own ->
                                 groups.stream()
                                         .filter(it ->
-                                                List.of(it.get(MEMBERS).split(","))
+                                                List.of(it.get(MEMBERS_FIELD).split(","))
                                                         .contains(own.getFirst())))
-                        .map(it -> number(it.get(ID), "group", "/etc/group"));
+                        .map(it -> parseId(it.get(ID_FIELD), "group", "/etc/group"));
         return new ContainerUser(
                 id,
                 group,
                 Stream.concat(Stream.of(group), others).distinct().sorted().toList(),
-                account.map(it -> it.get(HOME)).orElse("/"));
+                account.map(it -> it.get(HOME_FIELD)).orElse("/"));
     }
 
     private static Optional<List<String>> find(List<List<String>> table, String key) {
         return table.stream()
-                .filter(it -> it.getFirst().equals(key) || it.get(ID).equals(key))
+                .filter(it -> it.getFirst().equals(key) || it.get(ID_FIELD).equals(key))
                 .findFirst();
     }
 
-    private static int number(String text, String kind, String file) {
+    private static int parseId(String text, String kind, String file) {
         try {
             return Integer.parseUnsignedInt(text);
         } catch (NumberFormatException e) {
@@ -71,7 +71,7 @@ record ContainerUser(int id, int group, List<Integer> groups, String home) {
         }
     }
 
-    private static List<List<String>> table(ContainerRoot root, String name, int lastField) {
+    private static List<List<String>> readTable(ContainerRoot root, String name, int lastField) {
         return root.find(name).filter(it -> it.type() == FileType.REGULAR).stream()
                 .flatMap(it -> text(it).lines())
                 .map(it -> List.of(it.strip().split(":", -1)))

@@ -23,12 +23,12 @@ record DataTemplate(
         ServerRequest request, ServerInstallation installation, Consumer<String> progress) {
     private static final String HOST = "setup";
     private static final String ROOT = "root";
-    private static final String HASH = "sha256";
+    private static final String HASH_FILE = "sha256";
 
     /// Each edit of an init script makes a new entry of this kind, so only the newest are kept.
-    private static final String SCRIPTED = "initialised";
+    private static final String SCRIPTED_CACHE_KIND = "initialised";
 
-    private static final int KEPT = 20;
+    private static final int MAX_CACHE_ENTRIES = 20;
 
     /// Increment this when a change to the supervisor alters what a set-up script writes.
     private static final int REVISION = 3;
@@ -53,12 +53,14 @@ record DataTemplate(
         try {
             var entry =
                     CacheEntry.of(
-                                    request.initScript().isPresent() ? SCRIPTED : "server",
+                                    request.initScript().isPresent()
+                                            ? SCRIPTED_CACHE_KIND
+                                            : "server",
                                     key.toString())
                             .get(to -> build(to, setup));
             return new ServerChoice.Real(
                     installation,
-                    Files.readString(entry.resolve(HASH)),
+                    Files.readString(entry.resolve(HASH_FILE)),
                     FileTemplate.of(entry.resolve(ROOT)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -66,11 +68,11 @@ record DataTemplate(
     }
 
     private void build(Path entry, Optional<NativeCommand> setup) throws IOException {
-        CacheEntry.keepNewest(SCRIPTED, KEPT);
-        Files.writeString(entry.resolve(HASH), FileHashes.sha256(installation.executable()));
+        CacheEntry.keepNewest(SCRIPTED_CACHE_KIND, MAX_CACHE_ENTRIES);
+        Files.writeString(entry.resolve(HASH_FILE), FileHashes.sha256(installation.executable()));
         var scratch = entry.resolve("scratch");
         var root = scratch.resolve(HOST);
-        var data = Files.createDirectories(root.resolve(NativeServer.DATA.substring(1)));
+        var data = Files.createDirectories(root.resolve(NativeServer.DATA_DIRECTORY.substring(1)));
         if (setup.isPresent()) {
             progress.accept(
                     "initialising a data directory for " + installation + " (first use) ...");
@@ -79,7 +81,7 @@ record DataTemplate(
                         root.resolve(NativeServer.INIT_SCRIPT.substring(1)),
                         request.initScript().get());
             }
-            SetupRun.failure(setup.get(), root).ifPresent(this::fail);
+            SetupRun.runAndReportFailure(setup.get(), root).ifPresent(this::fail);
         }
         Files.move(data, Files.createDirectory(entry.resolve(ROOT)).resolve(data.getFileName()));
         CacheEntry.delete(scratch);

@@ -31,7 +31,7 @@ public record Dependency(
         }
     }
 
-    public HostPolicies.Condition awaited() {
+    public HostPolicies.Condition awaitedCondition() {
         return condition.map(CONDITIONS::get).orElse(HostPolicies.Condition.HEALTHY);
     }
 }

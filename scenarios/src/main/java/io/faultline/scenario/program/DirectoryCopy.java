@@ -79,7 +79,7 @@ final class DirectoryCopy {
     }
 
     /// Resolves a path under the root whose parent directory is one of the copied links.
-    Path throughLinks(Path file) {
+    Path resolveCopiedLinks(Path file) {
         for (var link : links.entrySet()) {
             if (file.startsWith(link.getKey()) && !file.equals(link.getKey())) {
                 var directory = Path.of("/").resolve(root.relativize(link.getKey().getParent()));

@@ -22,17 +22,17 @@ import java.util.stream.Stream;
 record ExecutableSearch(Path directory, Optional<String> path) {
 
     private static final int MAX_LINKS = 40;
-    private static final int FIRST_LINE = 256;
+    private static final int MAX_SHEBANG_BYTES = 256;
 
     /// Caches the executables behind version manager shims, by shim and working directory.
-    private static final Map<List<Path>, Optional<Path>> SHIMS = new ConcurrentHashMap<>();
+    private static final Map<List<Path>, Optional<Path>> SHIM_CACHE = new ConcurrentHashMap<>();
 
     /// @throws IllegalArgumentException if the command is not found
     Path require(String name) {
-        return find(name).orElseThrow(() -> new IllegalArgumentException(problem(name)));
+        return find(name).orElseThrow(() -> new IllegalArgumentException(notFoundMessage(name)));
     }
 
-    private String problem(String name) {
+    private String notFoundMessage(String name) {
         if (name.contains(" ")) {
             return "command not found: '%s'; write each word as a separate list entry, as in [python3, app.py]"
                     .formatted(name);
@@ -60,34 +60,34 @@ record ExecutableSearch(Path directory, Optional<String> path) {
                                                 .orElse("")
                                                 .split(":"))
                                 .filter(it -> !it.isEmpty())
-                                .map(this::real);
+                                .map(this::realPath);
         return directories
                 .map(it -> name.startsWith("/") ? new File(name) : new File(it.toFile(), name))
                 .filter(file -> file.isFile() && file.canExecute())
                 .map(file -> inRealDirectory(file.toPath()))
                 .flatMap(file ->
                         (file.getParent().endsWith("shims")
-                                        ? SHIMS.computeIfAbsent(
-                                                List.of(file, directory), _ -> behindShim(file))
+                                        ? SHIM_CACHE.computeIfAbsent(
+                                                List.of(file, directory), _ -> resolveShim(file))
                                         : Optional.of(file))
                                 .stream())
                 .findFirst();
     }
 
     /// The directories of the program's own `PATH`.
-    Stream<Path> givenDirectories() {
+    Stream<Path> pathDirectories() {
         return path.stream()
                 .flatMap(it -> Stream.of(it.split(":")))
                 .filter(it -> !it.isEmpty())
-                .map(this::real)
+                .map(this::realPath)
                 .filter(Files::isDirectory);
     }
 
-    private Path real(String seen) {
+    private Path realPath(String seen) {
         var name = Path.of(seen);
         return directory.resolve(
-                name.startsWith(CommandProgram.DIRECTORY)
-                        ? Path.of(CommandProgram.DIRECTORY).relativize(name)
+                name.startsWith(CommandProgram.WORKING_DIRECTORY)
+                        ? Path.of(CommandProgram.WORKING_DIRECTORY).relativize(name)
                         : name);
     }
 
@@ -103,7 +103,7 @@ record ExecutableSearch(Path directory, Optional<String> path) {
 
     /// Resolves a shim by running `which` of pyenv, asdf, mise or a similar tool. The tool's name
     /// is taken from its directory.
-    private Optional<Path> behindShim(Path shim) {
+    private Optional<Path> resolveShim(Path shim) {
         var home = shim.getParent().getParent();
         var tool = home.getFileName().toString().replace(".", "");
         var own = home.resolve("bin").resolve(tool);
@@ -134,20 +134,20 @@ record ExecutableSearch(Path directory, Optional<String> path) {
         return Stream.iterate(
                         Optional.of(executable),
                         Optional::isPresent,
-                        it -> it.flatMap(ExecutableSearch::next))
+                        it -> it.flatMap(ExecutableSearch::linkTargetOrInterpreter))
                 .limit(MAX_LINKS)
                 .map(Optional::orElseThrow)
                 .flatMap(it -> Stream.of(it, inRealDirectory(it)))
-                .map(it -> home(it.getParent()));
+                .map(it -> installationRoot(it.getParent()));
     }
 
-    private static Optional<Path> next(Path file) {
+    private static Optional<Path> linkTargetOrInterpreter(Path file) {
         try {
             if (Files.isSymbolicLink(file)) {
                 return Optional.of(file.resolveSibling(Files.readSymbolicLink(file)).normalize());
             }
             try (var in = Files.newInputStream(file)) {
-                var start = new String(in.readNBytes(FIRST_LINE), StandardCharsets.UTF_8);
+                var start = new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8);
                 return Optional.of(start)
                         .filter(it -> it.startsWith("#!"))
                         .map(it -> Path.of(it.substring(2).strip().split("\\s")[0]))
@@ -160,12 +160,12 @@ record ExecutableSearch(Path directory, Optional<String> path) {
 
     /// The installation that a directory of executables belongs to. A user's home directory never
     /// counts as an installation.
-    static Path home(Path programs) {
+    static Path installationRoot(Path programs) {
         var parent = programs.getParent();
         boolean isBin = programs.endsWith("bin") || programs.endsWith("sbin");
         return isBin
                         && programs.getNameCount() > 2
-                        && BuildEnvironment.current().homes().noneMatch(parent::equals)
+                        && BuildEnvironment.current().homeDirectories().noneMatch(parent::equals)
                 ? parent
                 : programs;
     }

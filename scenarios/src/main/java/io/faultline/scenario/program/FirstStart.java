@@ -48,17 +48,18 @@ import java.util.stream.Stream;
 ///
 /// @param settings with a pinned image
 record FirstStart(ProgramSettings settings, String host, Optional<Instant> startDate) {
-    private static final String KIND = "first-start";
-    private static final int KEPT = 20;
+    private static final String CACHE_KIND = "first-start";
+    private static final int MAX_CACHE_ENTRIES = 20;
 
     /// The start is over once the container has been healthy and has listened on the same ports for
     /// this long.
-    private static final Duration STABLE = Duration.ofSeconds(10);
+    private static final Duration STABLE_PERIOD = Duration.ofSeconds(10);
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(5);
 
     /// What this JVM has read, by key; never iterated.
-    private static final Map<String, Optional<RootChanges>> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<String, Optional<RootChanges>> CHANGES_CACHE =
+            new ConcurrentHashMap<>();
 
     /// The files after the first start; the initial ones if a start in isolation cannot stand for
     /// it.
@@ -66,14 +67,15 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
     /// @param name of the image, for messages
     ContainerRoot files(NativeLaunch fresh, String name) {
         var initial = fresh.first().container().orElseThrow().root();
-        var key = key(fresh, initial);
-        if (!KNOWN.containsKey(key) || KNOWN.get(key).filter(RootChanges::isEvicted).isPresent()) {
-            KNOWN.put(key, load(key, name));
+        var key = cacheKey(fresh, initial);
+        if (!CHANGES_CACHE.containsKey(key)
+                || CHANGES_CACHE.get(key).filter(RootChanges::isEvicted).isPresent()) {
+            CHANGES_CACHE.put(key, load(key, name));
         }
-        return KNOWN.get(key).map(it -> it.applyTo(initial)).orElse(initial);
+        return CHANGES_CACHE.get(key).map(it -> it.applyTo(initial)).orElse(initial);
     }
 
-    private String key(NativeLaunch fresh, ContainerRoot initial) {
+    private String cacheKey(NativeLaunch fresh, ContainerRoot initial) {
         var command = fresh.first();
         var container = command.container().orElseThrow();
         var parts =
@@ -110,9 +112,9 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
     private Optional<RootChanges> load(String key, String name) {
         try {
             return RootChanges.in(
-                    CacheEntry.of(KIND, key)
+                    CacheEntry.of(CACHE_KIND, key)
                             .get(directory -> {
-                                CacheEntry.keepNewest(KIND, KEPT);
+                                CacheEntry.keepNewest(CACHE_KIND, MAX_CACHE_ENTRIES);
                                 // It can hold the secrets of a project.
                                 Files.setPosixFilePermissions(
                                         directory, PosixFilePermissions.fromString("rwx------"));
@@ -145,14 +147,14 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
             // The clocks begin early, so that no timestamp lies in the future of a run.
             var date =
                     start.startDate
-                            .orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING))
-                            .minus(LIMIT.multipliedBy(2));
+                            .orElse(Instant.EPOCH.plusNanos(Platform.DEFAULT_START_EPOCH_NANOS))
+                            .minus(TIME_LIMIT.multipliedBy(2));
             var spec =
                     RecordCopier.in(
                             new NativeSpec(
                                     node,
                                     launch,
-                                    ProgramDirectories.forNewRun().makeEmpty(start.host)),
+                                    ProgramDirectories.forNewRun().createEmptyRoot(start.host)),
                             "startDate",
                             Optional.of(date));
             var policies =
@@ -160,10 +162,13 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
                             Map.of(
                                     node,
                                     new HostPolicies.Policy(
-                                            CpuSettings.FREE, check, List.of(), RestartOn.EXIT)));
+                                            CpuSettings.ZERO_COST,
+                                            check,
+                                            List.of(),
+                                            RestartOn.EXIT)));
             try (var setup = new SetupSimulation(List.of(spec), policies)) {
                 boolean isUsable =
-                        settles(setup, node, check.isPresent())
+                        awaitStable(setup, node, check.isPresent())
                                 && setup.stopCleanly(node, launch.stopSignal())
                                 && setup.isSelfContained();
                 if (isUsable) {
@@ -182,14 +187,14 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
 
         /// A health check alone would not do, since `pg_isready` also passes for the temporary
         /// server of an entry point.
-        private static boolean settles(SetupSimulation setup, NodeId node, boolean hasCheck) {
+        private static boolean awaitStable(SetupSimulation setup, NodeId node, boolean hasCheck) {
             Set<Integer> before = Set.of();
-            for (long step = 0; step < LIMIT.dividedBy(STABLE); step++) {
-                setup.awaitSuccess(node, step == 0 ? Duration.ofSeconds(1) : STABLE);
-                if (setup.trace().has(ProgramExited.class) || setup.hasMissedHost()) {
+            for (long step = 0; step < TIME_LIMIT.dividedBy(STABLE_PERIOD); step++) {
+                setup.awaitSuccess(node, step == 0 ? Duration.ofSeconds(1) : STABLE_PERIOD);
+                if (setup.trace().has(ProgramExited.class) || setup.hasRequestedUnknownHost()) {
                     return false;
                 }
-                var ports = setup.listening(node);
+                var ports = setup.listeningPorts(node);
                 if (!ports.isEmpty()
                         && ports.equals(before)
                         && (!hasCheck || setup.trace().has(ProgramHealthy.class))) {

@@ -57,11 +57,12 @@ public record HealthCheckSettings(
                                 + " a liveness probe; default: it keeps running")
                 Optional<Backoff> restart) {
 
-    static final String EITHER = "a healthcheck must have either test (a command) or http (a path)";
+    static final String TEST_OR_HTTP_MESSAGE =
+            "a healthcheck must have either test (a command) or http (a path)";
 
-    private static final List<Literal> NONE = List.of(new Literal("NONE"));
+    private static final List<Literal> DISABLED_TEST = List.of(new Literal("NONE"));
     private static final String SHELL = "/bin/sh";
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /// A request to the program's own host.
     @Shorthand("path")
@@ -75,9 +76,9 @@ public record HealthCheckSettings(
                         "path must begin with a slash and have no spaces, as in http: { path: /health, port: 8080 }; got '%s'"
                                 .formatted(path));
             }
-            if (port < 1 || port > HIGHEST_PORT) {
+            if (port < 1 || port > MAX_PORT) {
                 throw new IllegalArgumentException(
-                        "port must be between 1 and %s; got %s".formatted(HIGHEST_PORT, port));
+                        "port must be between 1 and %s; got %s".formatted(MAX_PORT, port));
             }
         }
     }
@@ -85,9 +86,9 @@ public record HealthCheckSettings(
     public HealthCheckSettings {
         test = List.copyOf(test);
         if (!test.isEmpty() && http.isPresent()) {
-            throw new IllegalArgumentException(EITHER);
+            throw new IllegalArgumentException(TEST_OR_HTTP_MESSAGE);
         }
-        if (!test.isEmpty() && !test.equals(NONE)) {
+        if (!test.isEmpty() && !test.equals(DISABLED_TEST)) {
             command(test);
         }
         Require.positive("interval", interval);
@@ -117,7 +118,7 @@ public record HealthCheckSettings(
 
     /// Whether it says what to check, which a program without an image must.
     boolean hasProbe() {
-        return http.isPresent() || !test.isEmpty() && !test.equals(NONE);
+        return http.isPresent() || !test.isEmpty() && !test.equals(DISABLED_TEST);
     }
 
     /// The check of a container, which may have no shell; empty if it is disabled.

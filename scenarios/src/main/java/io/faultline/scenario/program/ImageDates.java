@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class ImageDates {
 
     /// In seconds; keeps the time of a damaged entry within the range of a date.
-    private static final long LATEST = 1L << 40;
+    private static final long MAX_EPOCH_SECONDS = 1L << 40;
 
     private ImageDates() {}
 
@@ -30,7 +30,9 @@ public final class ImageDates {
                 .max(Comparator.naturalOrder())
                 .map(it -> it.plusDays(1).with(TemporalAdjusters.firstDayOfNextMonth()))
                 .filter(it ->
-                        it.toEpochDay() > TimeUnit.NANOSECONDS.toDays(Platform.BEGINNING)
+                        it.toEpochDay()
+                                        > TimeUnit.NANOSECONDS.toDays(
+                                                Platform.DEFAULT_START_EPOCH_NANOS)
                                 && it.getYear() <= StartDateSetting.LAST_YEAR)
                 .map(it -> new StartDateSetting(it.toString()));
     }
@@ -39,7 +41,9 @@ public final class ImageDates {
     private static Stream<LocalDate> buildDate(ImageSettings settings) {
         return ImageLookup.find(settings).entries().stream()
                 .filter(it -> it.type() == ImageEntry.Type.DIRECTORY)
-                .map(it -> TimeUnit.SECONDS.toDays(Math.clamp(it.modified(), 0, LATEST)))
+                .map(it ->
+                        TimeUnit.SECONDS.toDays(
+                                Math.clamp(it.modifiedTime(), 0, MAX_EPOCH_SECONDS)))
                 .max(Comparator.naturalOrder())
                 .map(LocalDate::ofEpochDay)
                 .stream();

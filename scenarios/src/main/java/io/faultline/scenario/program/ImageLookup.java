@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Finds the image of a program, once for each JVM unless its archive or its lock file changes.
 public final class ImageLookup {
-    private static final String ID = "sha256:";
+    private static final String ID_PREFIX = "sha256:";
     private static final FileMemo<ImageSettings, Image> IMAGES = new FileMemo<>();
 
     private ImageLookup() {}
@@ -29,8 +29,8 @@ public final class ImageLookup {
                 settings,
                 files,
                 () -> {
-                    if (name.startsWith(ID)) {
-                        return Image.cached(name);
+                    if (name.startsWith(ID_PREFIX)) {
+                        return Image.openCached(name);
                     }
                     var store = new ImageStore(lock, it -> System.err.println("faultline: " + it));
                     return settings.build().isEmpty()
@@ -45,16 +45,21 @@ public final class ImageLookup {
     }
 
     /// The settings with the IDs of this JVM's images, so that a worker runs the same ones.
-    static ProgramSettings pinned(ProgramSettings settings) {
+    static ProgramSettings withPinnedImages(ProgramSettings settings) {
         var versions = settings.versions().map(LinkedHashMap::new);
         versions.ifPresent(all ->
                 all.replaceAll((_, it) ->
-                        RecordCopier.in(it, "image", it.image().map(ImageLookup::pinned))));
+                        RecordCopier.in(
+                                it, "image", it.image().map(ImageLookup::withPinnedImages))));
         return RecordCopier.in(
-                settings, "image", settings.image().map(ImageLookup::pinned), "versions", versions);
+                settings,
+                "image",
+                settings.image().map(ImageLookup::withPinnedImages),
+                "versions",
+                versions);
     }
 
-    private static ImageSettings pinned(ImageSettings settings) {
+    private static ImageSettings withPinnedImages(ImageSettings settings) {
         return new ImageSettings(find(settings).id(), Optional.empty(), Optional.empty());
     }
 }

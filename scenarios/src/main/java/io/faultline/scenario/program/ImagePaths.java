@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 /// Rewrites the real paths in the settings of a container: its archive, its lock file and the
 /// sources of its bind mounts.
 ///
-/// @param change takes a path, and the place at which it is written
-public record ImagePaths(BiFunction<String, Place, String> change) {
+/// @param pathRewriter takes a path, and the place at which it is written
+public record ImagePaths(BiFunction<String, Place, String> pathRewriter) {
     private static final String IMAGE = "image";
     private static final String NAME = "name";
     private static final String LOCK = "lock";
@@ -23,14 +23,17 @@ public record ImagePaths(BiFunction<String, Place, String> change) {
     /// @param settings of a program or version
     public Mapping in(Mapping settings) {
         var changed =
-                settings.get(IMAGE).map(it -> settings.with(IMAGE, image(it))).orElse(settings);
+                settings.get(IMAGE)
+                        .map(it -> settings.with(IMAGE, rewriteImage(it)))
+                        .orElse(settings);
         return settings.get(VOLUMES).orElse(null) instanceof Sequence(var place, var items)
                 ? changed.with(
-                        VOLUMES, new Sequence(place, items.stream().map(this::volume).toList()))
+                        VOLUMES,
+                        new Sequence(place, items.stream().map(this::rewriteVolume).toList()))
                 : changed;
     }
 
-    private Yaml image(Yaml given) {
+    private Yaml rewriteImage(Yaml given) {
         var image =
                 given instanceof Scalar name
                         ? new Mapping(name.place(), List.of()).completed(NAME, name)
@@ -40,7 +43,7 @@ public record ImagePaths(BiFunction<String, Place, String> change) {
             return given;
         }
         if (ImageStore.isPath(name)) {
-            var path = change.apply(name, place);
+            var path = pathRewriter.apply(name, place);
             return full.with(
                     NAME,
                     new Scalar(
@@ -53,14 +56,15 @@ public record ImagePaths(BiFunction<String, Place, String> change) {
                         LOCK,
                         new Scalar(
                                 lock.place(),
-                                change.apply(lock.text(), lock.place()),
+                                pathRewriter.apply(lock.text(), lock.place()),
                                 Yaml.Type.TEXT))
                 : full;
     }
 
-    private Yaml volume(Yaml given) {
+    private Yaml rewriteVolume(Yaml given) {
         return given instanceof Scalar(var place, var text, var type)
-                ? new Scalar(place, Volume.withSource(text, it -> change.apply(it, place)), type)
+                ? new Scalar(
+                        place, Volume.withSource(text, it -> pathRewriter.apply(it, place)), type)
                 : given;
     }
 }

@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 /// Turns the `image` of a scenario's program into the launch of a container, by Docker's rules for
 /// combining the settings with the image's configuration.
 public final class ImageProgram {
-    private static final String PATH =
+    private static final String DEFAULT_PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// Docker's defaults.
-    private static final Duration CHECK_TIME = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_INTERVAL_AND_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration START_INTERVAL = Duration.ofSeconds(5);
     private static final int RETRIES = 3;
@@ -71,8 +71,8 @@ public final class ImageProgram {
                                         new HealthCheckSettings(
                                                 test,
                                                 Optional.empty(),
-                                                it.interval().orElse(CHECK_TIME),
-                                                it.timeout().orElse(CHECK_TIME),
+                                                it.interval().orElse(DEFAULT_INTERVAL_AND_TIMEOUT),
+                                                it.timeout().orElse(DEFAULT_INTERVAL_AND_TIMEOUT),
                                                 it.retries().orElse(RETRIES),
                                                 it.startPeriod().orElse(Duration.ZERO),
                                                 it.startInterval().orElse(START_INTERVAL),
@@ -99,7 +99,8 @@ public final class ImageProgram {
     /// Fetches an image, and returns why it cannot be fetched or cannot run here.
     static Optional<String> fetch(ImageSettings image) {
         try {
-            var obstacle = ServerChooser.obstacle().map("an image cannot run here: "::concat);
+            var obstacle =
+                    ServerChooser.whyNativeUnsupported().map("an image cannot run here: "::concat);
             if (obstacle.isEmpty()) {
                 ImageLookup.find(image);
             }
@@ -110,7 +111,7 @@ public final class ImageProgram {
     }
 
     /// Why the container cannot start; empty if it can. Prepares its first start.
-    static Optional<String> mistake(
+    static Optional<String> validationError(
             ProgramSettings settings, List<String> hosts, Optional<Instant> startDate) {
         try {
             var program = new ImageProgram(settings);
@@ -124,7 +125,7 @@ public final class ImageProgram {
 
     private void requireExecutable(NativeCommand command) {
         var root = command.container().orElseThrow().root();
-        if (command.candidates().stream()
+        if (command.executableCandidates().stream()
                 .map(it -> it.startsWith("/") ? it : command.directory() + "/" + it)
                 .map(root::find)
                 .allMatch(Optional::isEmpty)) {
@@ -145,7 +146,7 @@ public final class ImageProgram {
         }
         var container = fresh.first().container().orElseThrow();
         var root =
-                new FirstStart(ImageLookup.pinned(settings), host, startDate)
+                new FirstStart(ImageLookup.withPinnedImages(settings), host, startDate)
                         .files(fresh, settings.image().orElseThrow().name());
         var command =
                 fresh.first().in(new Container(root, container.credentials(), container.hasInit()));
@@ -179,7 +180,7 @@ public final class ImageProgram {
                         .orElse(NativeLaunch.SIGTERM),
                 FileTemplate.EMPTY,
                 Map.of(),
-                ServerTaps.onPorts(config.exposedPorts()),
+                ServerTaps.forExposedPorts(config.exposedPorts()),
                 settings.before().orElse(List.of()).stream()
                         .map(InitStep::command)
                         .map(command)
@@ -226,12 +227,12 @@ public final class ImageProgram {
     }
 
     private Map<String, String> environment(String host, ContainerUser user) {
-        var environment = new HashMap<>(CommandProgram.DEFAULTS);
+        var environment = new HashMap<>(CommandProgram.DEFAULT_ENVIRONMENT);
         environment.remove("LANG");
         // Python does not sync its bytecode, and never starts again if a power failure truncates
         // it.
         environment.put("PYTHONDONTWRITEBYTECODE", "1");
-        environment.putAll(Map.of("PATH", PATH, "HOME", user.home(), "HOSTNAME", host));
+        environment.putAll(Map.of("PATH", DEFAULT_PATH, "HOME", user.home(), "HOSTNAME", host));
         environment.putAll(config.environment());
         settings.environment().forEach((name, value) -> environment.put(name, value.text()));
         return environment;

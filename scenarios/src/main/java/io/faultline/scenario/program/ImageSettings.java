@@ -56,7 +56,7 @@ public record ImageSettings(
     }
 
     /// The database server that the name suggests, as `postgres:17` and `redis.tar` do.
-    public Optional<ServiceKind> server() {
+    public Optional<ServiceKind> impliedServiceKind() {
         var repository = name.split("@")[0];
         return Optional.ofNullable(
                 SERVERS.get(

@@ -36,7 +36,7 @@ public final class InputCopies {
     /// The real paths of files, links and directories, by the paths that the scenario sees.
     private final SortedMap<Path, Path> entries = new TreeMap<>();
 
-    private final List<Path> omitted = new ArrayList<>();
+    private final List<Path> omittedInputs = new ArrayList<>();
     private final Map<Path, Path> firstCopies = new HashMap<>(); // looked up, never iterated
 
     /// @param inputs absolute paths of existing files and directories
@@ -45,25 +45,25 @@ public final class InputCopies {
         for (var input : inputs) {
             var tree = new Tree(input.toRealPath(), room);
             Files.walkFileTree(tree.root, tree);
-            if (tree.room < 0) {
-                omitted.add(input);
+            if (tree.remainingBytes < 0) {
+                omittedInputs.add(input);
             } else {
                 tree.found.forEach(it -> entries.put(input.resolve(tree.root.relativize(it)), it));
-                room = tree.room;
+                room = tree.remainingBytes;
             }
         }
     }
 
     /// The inputs that are too large to copy.
-    public List<Path> omitted() {
-        return List.copyOf(omitted);
+    public List<Path> omittedInputs() {
+        return List.copyOf(omittedInputs);
     }
 
     /// Writes the copies for a scenario file in a directory, unless they exist.
     public void writeTo(Path directory) throws IOException {
         for (var entry : entries.entrySet()) {
-            var written = ClassPath.seenFrom(directory, entry.getKey());
-            var copy = location(written, directory);
+            var written = ClassPath.relativeTo(directory, entry.getKey());
+            var copy = copyLocation(written, directory);
             if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createDirectories(copy.getParent());
                 linkOrCopy(entry.getValue(), copy);
@@ -97,16 +97,16 @@ public final class InputCopies {
     ///
     /// @param written the path as written in the scenario file
     /// @param directory the directory of the scenario file
-    static Optional<Path> replacing(Path resolved, Path written, Path directory) {
+    static Optional<Path> replacementFor(Path resolved, Path written, Path directory) {
         return Optional.of(written)
                 .filter(it -> it.isAbsolute() || it.startsWith(".."))
                 .filter(_ -> Files.isDirectory(directory.resolve(DIRECTORY)))
-                .map(it -> location(it, directory))
+                .map(it -> copyLocation(it, directory))
                 .filter(Files::exists)
                 .filter(copy -> !isOriginal(resolved.toFile(), copy.toFile()));
     }
 
-    private static Path location(Path written, Path directory) {
+    private static Path copyLocation(Path written, Path directory) {
         var copy = directory.resolve(DIRECTORY);
         for (var name : written.normalize()) {
             copy = "..".equals(name.toString()) ? copy : copy.resolve(name);
@@ -129,11 +129,11 @@ public final class InputCopies {
     private static final class Tree extends SimpleFileVisitor<Path> {
         private final Path root;
         private final List<Path> found = new ArrayList<>();
-        private long room;
+        private long remainingBytes;
 
-        Tree(Path root, long room) {
+        Tree(Path root, long remainingBytes) {
             this.root = root;
-            this.room = room;
+            this.remainingBytes = remainingBytes;
         }
 
         @Override
@@ -149,7 +149,7 @@ public final class InputCopies {
             return directory.endsWith(".git")
                     || directory.endsWith(".gradle")
                     || ProjectView.holdsResults(directory)
-                    || BuildTool.isOutput(directory);
+                    || BuildTool.isOutputDirectory(directory);
         }
 
         @Override
@@ -157,9 +157,9 @@ public final class InputCopies {
             if (attributes.isSymbolicLink()
                     || attributes.isRegularFile() && Files.isReadable(file)) {
                 found.add(file);
-                room -= attributes.size();
+                remainingBytes -= attributes.size();
             }
-            return room < 0 ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            return remainingBytes < 0 ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
         }
 
         @Override

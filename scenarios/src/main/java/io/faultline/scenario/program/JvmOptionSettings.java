@@ -27,7 +27,7 @@ public final class JvmOptionSettings {
     private static final String ENVIRONMENT = "environment";
 
     private final DataFiles inputs;
-    private final Set<Ignored> ignored = new LinkedHashSet<>();
+    private final Set<Ignored> ignoredOptions = new LinkedHashSet<>();
 
     JvmOptionSettings(DataFiles inputs) {
         this.inputs = inputs;
@@ -37,7 +37,7 @@ public final class JvmOptionSettings {
     void check(Mapping settings) {
         settings.get(KEY).ifPresent(this::checkList);
         if (settings.get(ENVIRONMENT).orElse(null) instanceof Mapping environment) {
-            ProgramLaunch.VARIABLES.stream()
+            ProgramLaunch.OPTION_VARIABLES.stream()
                     .flatMap(name -> environment.get(name).stream())
                     .forEach(this::checkVariable);
         }
@@ -65,26 +65,26 @@ public final class JvmOptionSettings {
                 && type != Yaml.Type.NULL) {
             var variable = OptionVariable.of(text);
             parse(place, variable.supported());
-            ignored.addAll(variable.unsupported());
+            ignoredOptions.addAll(variable.unsupported());
         }
     }
 
     private void parse(Place place, List<String> words) {
         try {
-            ignored.addAll(JvmOptions.parse(words, false).ignored());
+            ignoredOptions.addAll(JvmOptions.parse(words, false).ignored());
         } catch (IllegalArgumentException e) {
             inputs.problems().add(place, e.getMessage());
         }
     }
 
     /// Tells the user which of the checked options have no effect.
-    void remark() {
-        if (!ignored.isEmpty()) {
-            inputs.remarks()
+    void reportIgnored() {
+        if (!ignoredOptions.isEmpty()) {
+            inputs.noteListener()
                     .accept(
-                            Printable.of(
+                            Printable.sanitize(
                                     "JVM options without effect: "
-                                            + describe(List.copyOf(ignored))));
+                                            + describe(List.copyOf(ignoredOptions))));
         }
     }
 

@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 /// that the class exists and has a `main` method.
 ///
 /// @param name the fully qualified class name
-/// @param places the jars and directories to search
-public record MainClass(String name, List<Path> places) {
+/// @param classPath the jars and directories to search
+public record MainClass(String name, List<Path> classPath) {
 
-    private static final String CLASS = ".class";
+    private static final String CLASS_SUFFIX = ".class";
     private static final FileMemo<MainClass, Optional<byte[]>> CLASS_FILES = new FileMemo<>();
 
     /// Whether the class uses Faultline's Java clients, and its class path does not contain them.
@@ -40,17 +40,17 @@ public record MainClass(String name, List<Path> places) {
 
     private URLClassLoader loader() {
         return new URLClassLoader(
-                places.stream().map(MainClass::url).toArray(URL[]::new),
+                classPath.stream().map(MainClass::url).toArray(URL[]::new),
                 ClassLoader.getPlatformClassLoader());
     }
 
     /// The reason why the class cannot be started; empty if it can.
-    public Optional<String> mistake() {
+    public Optional<String> validationError() {
         var type = find(name);
         if (type.isEmpty()) {
             return Optional.of(
                     "there is no class '%s' on the class path%s"
-                            .formatted(name, Names.hint(name, all())));
+                            .formatted(name, Names.hint(name, allClassNames())));
         }
         while (type.isPresent()) {
             if (MainClasses.hasMain(type.get())) {
@@ -71,15 +71,15 @@ public record MainClass(String name, List<Path> places) {
     }
 
     private Optional<ClassModel> find(String type) {
-        var file = type.replace('.', '/') + CLASS;
+        var file = type.replace('.', '/') + CLASS_SUFFIX;
         try {
             var candidates =
-                    new ClassPath(places)
+                    new ClassPath(classPath)
                             .withManifests().stream()
                                     .map(it -> Files.isDirectory(it) ? it.resolve(file) : it)
                                     .toList();
             return CLASS_FILES
-                    .get(new MainClass(type, places), candidates, () -> read(file))
+                    .get(new MainClass(type, classPath), candidates, () -> read(file))
                     .map(ClassFile.of()::parse);
         } catch (InvalidPathException _) {
             return read(file).map(ClassFile.of()::parse);
@@ -103,11 +103,12 @@ public record MainClass(String name, List<Path> places) {
     }
 
     /// The names of all classes on the class path, for spelling suggestions.
-    private List<String> all() {
-        return places.stream()
+    private List<String> allClassNames() {
+        return classPath.stream()
                 .flatMap(MainClass::files)
-                .filter(file -> file.endsWith(CLASS))
-                .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
+                .filter(file -> file.endsWith(CLASS_SUFFIX))
+                .map(file ->
+                        file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.'))
                 .distinct()
                 .toList();
     }

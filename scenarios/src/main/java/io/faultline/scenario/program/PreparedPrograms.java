@@ -35,7 +35,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
             return ServiceProgram.withChosenServer(code.settings());
         }
         if (code.settings().isCommand()) {
-            return ImageLookup.pinned(code.settings());
+            return ImageLookup.withPinnedImages(code.settings());
         }
         var versions = new LinkedHashMap<String, ProgramVersion>();
         for (var version : code.settings().versionNames()) {

@@ -27,7 +27,7 @@ public record ProgramCode(
         Optional<String> version,
         ProgramSettings settings,
         Optional<String> source,
-        SharedClassPath shared) {
+        SharedClassPath sharedClassPath) {
 
     /// Whether the setting `main` names a source file instead of a class.
     public static boolean isSource(String main) {
@@ -67,25 +67,25 @@ public record ProgramCode(
                         : RecordCopier.in(
                                         settings,
                                         "libraries",
-                                        Optional.of(shared.libraries(settings)))
+                                        Optional.of(sharedClassPath.libraries(settings)))
                                 .in(other),
                 main.isPresent() ? main.filter(ProgramCode::isSource) : source,
-                shared);
+                sharedClassPath);
     }
 
     /// The class path entries, without the classes compiled from the source file.
-    public List<Path> places() {
-        return shared.places(settings);
+    public List<Path> classPathEntries() {
+        return sharedClassPath.entriesFor(settings);
     }
 
     /// The class path entries that the scenario or the command line specifies.
-    public List<Path> givenPlaces() {
-        return ClassPath.of(givenClassPath(), "classPath").places();
+    public List<Path> givenClassPathEntries() {
+        return ClassPath.of(givenClassPath(), "classPath").entries();
     }
 
     /// The source file and the other source files that it uses.
     public Stream<Path> sourceFiles() {
-        return sourceFile().stream().flatMap(file -> file.used().stream());
+        return sourceFile().stream().flatMap(file -> file.usedSources().stream());
     }
 
     /// The libraries that Maven has to resolve. For a service, this chooses the server.
@@ -96,7 +96,7 @@ public record ProgramCode(
                 ? Optional.empty()
                 : settings.service()
                         .map(service -> new Libraries(service.libraries()))
-                        .or(() -> Libraries.of(shared.libraries(settings)));
+                        .or(() -> Libraries.of(sharedClassPath.libraries(settings)));
     }
 
     /// Fetches its image, if it has one, and returns why that is not possible.
@@ -105,25 +105,27 @@ public record ProgramCode(
     }
 
     /// Why its container cannot start on some hosts. Prepares its first start.
-    public Optional<String> imageMistake(List<String> hosts, Optional<Instant> startDate) {
-        return settings.image().flatMap(_ -> ImageProgram.mistake(settings, hosts, startDate));
+    public Optional<String> imageError(List<String> hosts, Optional<Instant> startDate) {
+        return settings.image()
+                .flatMap(_ -> ImageProgram.validationError(settings, hosts, startDate));
     }
 
     /// Why its command cannot start, its source file does not compile or its main class is wrong.
-    public Optional<String> mistake() {
+    public Optional<String> validationError() {
         if (settings.service().isPresent() || settings.image().isPresent()) {
             return Optional.empty();
         }
         if (settings.command().isPresent()) {
-            return new CommandProgram(settings).mistake();
+            return new CommandProgram(settings).validationError();
         }
         try {
             var compiled = compile();
             var steps =
                     settings.before().orElse(List.of()).stream().flatMap(it -> it.main().stream());
             return Stream.concat(compiled.main().stream(), steps)
-                    .flatMap(
-                            main -> new MainClass(main, shared.places(compiled)).mistake().stream())
+                    .flatMap(main ->
+                            new MainClass(main, sharedClassPath.entriesFor(compiled))
+                                    .validationError().stream())
                     .findFirst();
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
@@ -132,11 +134,11 @@ public record ProgramCode(
 
     /// Why an agent cannot start with this code. Libraries that cannot be resolved are reported at
     /// their own setting instead.
-    public Optional<String> agentMistake(ProgramLaunch launch) {
+    public Optional<String> agentError(ProgramLaunch launch) {
         try {
             return launch.options().agents().isEmpty()
                     ? Optional.empty()
-                    : launch.agentMistake(places());
+                    : launch.agentError(classPathEntries());
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -153,8 +155,11 @@ public record ProgramCode(
                         .orElseGet(() -> compiled.orElseThrow().main());
         var classPath =
                 compiled.map(this::classPath)
-                        .or(() -> shared.specified(settings).map(it -> withClients(main, it)))
-                        .orElseGet(SharedClassPath::ofCaller);
+                        .or(() ->
+                                sharedClassPath
+                                        .specifiedClassPath(settings)
+                                        .map(it -> withClients(main, it)))
+                        .orElseGet(SharedClassPath::callerClassPath);
         return RecordCopier.in(
                 settings,
                 "main",
@@ -168,25 +173,29 @@ public record ProgramCode(
     }
 
     private String classPath(SourceFile.Compiled compiled) {
-        return Stream.of("" + compiled.classes(), "" + BundledClasses.clients(), givenClassPath())
+        return Stream.of(
+                        "" + compiled.classes(),
+                        "" + BundledClasses.clientClassPath(),
+                        givenClassPath())
                 .filter(entry -> !entry.isEmpty())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     private Optional<SourceFile> sourceFile() {
-        return source.map(file -> new SourceFile(Path.of(file), givenPlaces()));
+        return source.map(file -> new SourceFile(Path.of(file), givenClassPathEntries()));
     }
 
     /// Empty if neither the scenario nor the command line names one.
     private String givenClassPath() {
-        return shared.specified(settings)
+        return sharedClassPath
+                .specifiedClassPath(settings)
                 .orElseGet(() -> String.join(File.pathSeparator, OwnCode.places()));
     }
 
     /// A build may provide Faultline's Java clients only at compile time.
     private static String withClients(String main, String classPath) {
-        return new MainClass(main, ClassPath.of(classPath, "classPath").places()).lacksClients()
-                ? classPath + File.pathSeparator + BundledClasses.clients()
+        return new MainClass(main, ClassPath.of(classPath, "classPath").entries()).lacksClients()
+                ? classPath + File.pathSeparator + BundledClasses.clientClassPath()
                 : classPath;
     }
 }

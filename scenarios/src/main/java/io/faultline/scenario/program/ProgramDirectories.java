@@ -19,11 +19,11 @@ import java.util.Optional;
 public final class ProgramDirectories {
 
     private static final String PREFIX = "faultline-";
-    private static final Path PLACE = place();
+    private static final Path BASE_DIRECTORY = baseDirectory();
 
     private ProgramDirectories() {}
 
-    private static Path place() {
+    private static Path baseDirectory() {
         try {
             var place = Files.createTempDirectory(PREFIX);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(place)));
@@ -35,19 +35,19 @@ public final class ProgramDirectories {
 
     /// Deletes the directories of the previous run.
     public static ProgramDirectories forNewRun() {
-        delete(PLACE);
+        delete(BASE_DIRECTORY);
         return new ProgramDirectories();
     }
 
     /// Whether a directory holds the program roots of this or another Faultline JVM.
-    static boolean contain(Path directory) {
-        return PLACE.getParent().equals(directory.getParent())
+    static boolean holdsProgramRoots(Path directory) {
+        return BASE_DIRECTORY.getParent().equals(directory.getParent())
                 && directory.getFileName().toString().startsWith(PREFIX);
     }
 
     /// A new root with a program's files, and an empty directory for temporary files.
-    public Path make(String program, Optional<ProgramFiles> files) {
-        var root = fill(program, PLACE.resolve(program), files, Path.of("/"));
+    public Path createRoot(String program, Optional<ProgramFiles> files) {
+        var root = fill(program, BASE_DIRECTORY.resolve(program), files, Path.of("/"));
         try {
             if (!Files.isSymbolicLink(root.resolve("tmp"))) {
                 Files.createDirectories(root.resolve("tmp"));
@@ -59,16 +59,16 @@ public final class ProgramDirectories {
     }
 
     /// A new root for a container, whose files the supervisor creates.
-    public Path makeEmpty(String program) {
-        var root = PLACE.resolve(program);
+    public Path createEmptyRoot(String program) {
+        var root = BASE_DIRECTORY.resolve(program);
         return fill(program, root, Optional.empty(), root);
     }
 
     /// A new root with the files of a command. Relative names are in its working directory.
-    public Path makeForCommand(String program, Optional<ProgramFiles> files) {
-        var root = make(program, Optional.empty());
-        var seen = Path.of(CommandProgram.DIRECTORY);
-        var directory = fill(program, inRoot(root, seen), files, seen);
+    public Path createCommandRoot(String program, Optional<ProgramFiles> files) {
+        var root = createRoot(program, Optional.empty());
+        var seen = Path.of(CommandProgram.WORKING_DIRECTORY);
+        var directory = fill(program, resolveInRoot(root, seen), files, seen);
         // As in the program's own directory, the umask of a checkout must not reach the program.
         try (var all = Files.walk(directory)) {
             for (var file : all.filter(it -> !Files.isSymbolicLink(it)).toList()) {
@@ -79,7 +79,7 @@ public final class ProgramDirectories {
             for (var file : texts(files, seen).entrySet()) {
                 if (!file.getKey().startsWith(seen)) {
                     writeForEveryUser(
-                            inRoot(root, throughSystemLinks(file.getKey())),
+                            resolveInRoot(root, resolveSystemLinks(file.getKey())),
                             file.getValue().text());
                 }
             }
@@ -90,11 +90,11 @@ public final class ProgramDirectories {
     }
 
     private static Map<Path, Literal> texts(Optional<ProgramFiles> files, Path directory) {
-        return files.map(it -> it.textsIn(directory)).orElse(Map.of());
+        return files.map(it -> it.textsByGuestPath(directory)).orElse(Map.of());
     }
 
     /// `/var/run` and `/var/lock` are links into `/run`, which a directory must not replace.
-    private static Path throughSystemLinks(Path file) {
+    private static Path resolveSystemLinks(Path file) {
         if (file.startsWith("/var/run")) {
             return Path.of("/").resolve(Path.of("/var").relativize(file));
         }
@@ -103,20 +103,20 @@ public final class ProgramDirectories {
                 : file;
     }
 
-    private static Path inRoot(Path root, Path seen) {
+    private static Path resolveInRoot(Path root, Path seen) {
         return root.resolve(seen.getRoot().relativize(seen));
     }
 
     /// The permissions do not depend on the umask.
     private static void writeForEveryUser(Path file, String text) throws IOException {
-        makeForEveryUser(file.getParent());
+        createForEveryUser(file.getParent());
         Files.setPosixFilePermissions(
                 Files.writeString(file, text), PosixFilePermissions.fromString("rw-r--r--"));
     }
 
-    private static void makeForEveryUser(Path directory) throws IOException {
+    private static void createForEveryUser(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            makeForEveryUser(directory.getParent());
+            createForEveryUser(directory.getParent());
             Files.setPosixFilePermissions(
                     Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
@@ -135,7 +135,8 @@ public final class ProgramDirectories {
             }
             for (var file : texts(files, seen).entrySet()) {
                 if (file.getKey().startsWith(seen)) {
-                    var to = copy.throughLinks(folder.resolve(seen.relativize(file.getKey())));
+                    var to =
+                            copy.resolveCopiedLinks(folder.resolve(seen.relativize(file.getKey())));
                     Files.createDirectories(to.getParent());
                     Files.writeString(to, file.getValue().text());
                 }
@@ -151,7 +152,7 @@ public final class ProgramDirectories {
         if (!Files.exists(folder)) {
             return;
         }
-        FileTree.empty(folder);
+        FileTree.createOrClear(folder);
         try {
             Files.delete(folder);
         } catch (IOException e) {

@@ -42,14 +42,14 @@ public record ProgramFiles(
     /// lead above the root.
     ///
     /// @param directory the working directory of the program
-    Map<Path, Literal> textsIn(Path directory) {
+    Map<Path, Literal> textsByGuestPath(Path directory) {
         var all = new LinkedHashMap<Path, Literal>();
         texts.forEach((name, text) -> all.put(directory.resolve(name).normalize(), text));
         return all;
     }
 
     /// Why a program would not find the text of a name; empty if it would.
-    public Optional<String> mistakeIn(String name, ProgramSettings settings) {
+    public Optional<String> validateName(String name, ProgramSettings settings) {
         if (name.contains("\0")) {
             return Optional.of("a file name must not contain a null character");
         }
@@ -57,19 +57,19 @@ public record ProgramFiles(
             return Optional.empty(); // Its directories are known only once it is unpacked.
         }
         try {
-            return mistakeIn(name, settings.command().isPresent());
+            return validateName(name, settings.command().isPresent());
         } catch (InvalidPathException _) {
             return Optional
                     .empty(); // The locale of this JVM cannot encode a name, but a worker's can.
         }
     }
 
-    private Optional<String> mistakeIn(String name, boolean isCommand) {
-        var directory = Path.of(isCommand ? CommandProgram.DIRECTORY : "/");
+    private Optional<String> validateName(String name, boolean isCommand) {
+        var directory = Path.of(isCommand ? CommandProgram.WORKING_DIRECTORY : "/");
         var path = directory.resolve(name).normalize();
         if (directory.startsWith(path)
                 || path.equals(Path.of("/tmp"))
-                || textsIn(directory).keySet().stream()
+                || textsByGuestPath(directory).keySet().stream()
                         .anyMatch(it -> it.startsWith(path) && !it.equals(path))) {
             return Optional.of("'%s' is a directory; name a file in it".formatted(name));
         }
@@ -83,7 +83,7 @@ public record ProgramFiles(
     }
 
     /// Merges these files over the files inherited through `like`.
-    ProgramFiles besides(ProgramFiles others) {
+    ProgramFiles mergedOver(ProgramFiles others) {
         var all = new TreeMap<>(others.texts);
         all.putAll(texts);
         return new ProgramFiles(folder.or(others::folder), all);

@@ -43,19 +43,19 @@ public record ProgramLaunch(
     private static final String OVERRIDING_VARIABLE = "_JAVA_OPTIONS";
 
     /// The environment variables that hold JVM options.
-    static final List<String> VARIABLES =
+    static final List<String> OPTION_VARIABLES =
             List.of(TOOL_VARIABLE, LAUNCHER_VARIABLE, OVERRIDING_VARIABLE);
 
     /// The directory in which a simulated program sees its class path.
-    private static final String JARS = "/usr/share/java/";
+    private static final String GUEST_JAR_DIRECTORY = "/usr/share/java/";
 
-    private static final String WHERE =
+    private static final String AGENT_LOCATION_HINT =
             "give its path relative to the scenario file, or the name of a jar in classPath or"
                     + " libraries";
 
     /// Keeps the real paths of agents out of the run.
-    private static final AgentPaths AS_SEEN =
-            new AgentPaths(path -> JARS + new File(path).getName());
+    private static final AgentPaths GUEST_AGENT_PATHS =
+            new AgentPaths(path -> GUEST_JAR_DIRECTORY + new File(path).getName());
 
     /// The options that the scenario gives the program. A later one overrides an earlier one.
     public JvmOptions options() {
@@ -75,13 +75,16 @@ public record ProgramLaunch(
     /// The options that have no effect.
     ///
     /// @param classPath called only if the program has agents
-    public List<Ignored> ignored(Supplier<List<Path>> classPath) {
+    public List<Ignored> ignoredOptions(Supplier<List<Path>> classPath) {
         var options = options();
         var all = new ArrayList<>(options.ignored());
-        VARIABLES.forEach(name -> all.addAll(variable(name).unsupported()));
+        OPTION_VARIABLES.forEach(name -> all.addAll(variable(name).unsupported()));
         for (var agent : options.agents()) {
-            if (find(agent.jar(), classPath.get()).isEmpty()) {
-                all.add(new Ignored("-javaagent:" + agent.jar(), "there is no such jar; " + WHERE));
+            if (findAgentJar(agent.jar(), classPath.get()).isEmpty()) {
+                all.add(
+                        new Ignored(
+                                "-javaagent:" + agent.jar(),
+                                "there is no such jar; " + AGENT_LOCATION_HINT));
             }
         }
         return all;
@@ -91,8 +94,9 @@ public record ProgramLaunch(
     public Map<String, String> environment() {
         var variables = new LinkedHashMap<String, String>();
         settings.environment().forEach((name, value) -> variables.put(name, value.text()));
-        VARIABLES.forEach(
-                name -> variables.computeIfPresent(name, (_, text) -> AS_SEEN.inVariable(text)));
+        OPTION_VARIABLES.forEach(name ->
+                variables.computeIfPresent(
+                        name, (_, text) -> GUEST_AGENT_PATHS.rewriteVariable(text)));
         return variables;
     }
 
@@ -111,7 +115,7 @@ public record ProgramLaunch(
         var classPath = new ArrayList<>(given);
         var agents = new ArrayList<AgentSpec>();
         for (var agent : options.agents()) {
-            locate(agent, given)
+            locateAgent(agent, given)
                     .ifPresent(jar -> {
                         agents.add(JarManifest.of(jar).agent(agent));
                         if (!classPath.contains(jar)) {
@@ -120,7 +124,7 @@ public record ProgramLaunch(
                     });
         }
         manifest.flatMap(JarManifest::launcherAgent).ifPresent(agents::add);
-        var arguments = options.arguments().stream().map(AS_SEEN::inOption).toList();
+        var arguments = options.arguments().stream().map(GUEST_AGENT_PATHS::rewriteOption).toList();
         var launch =
                 new LaunchSpec(
                         RecordCopier.in(options, "arguments", arguments),
@@ -132,10 +136,10 @@ public record ProgramLaunch(
     }
 
     /// Why an agent cannot start, if one cannot.
-    public Optional<String> agentMistake(List<Path> classPath) {
+    public Optional<String> agentError(List<Path> classPath) {
         try {
             for (var agent : options().agents()) {
-                locate(agent, classPath).ifPresent(jar -> JarManifest.of(jar).agent(agent));
+                locateAgent(agent, classPath).ifPresent(jar -> JarManifest.of(jar).agent(agent));
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -147,28 +151,28 @@ public record ProgramLaunch(
     public Stream<Path> agentFiles() {
         return options().agents().stream()
                 .map(JvmOptions.Agent::jar)
-                .filter(jar -> !jar.startsWith(JARS) && AgentPaths.isRealFile(jar))
+                .filter(jar -> !jar.startsWith(GUEST_JAR_DIRECTORY) && AgentPaths.isRealFile(jar))
                 .map(Path::of);
     }
 
     /// Returns nothing if the jar is missing and only an environment variable names it.
-    private Optional<Path> locate(JvmOptions.Agent agent, List<Path> classPath) {
-        var found = find(agent.jar(), classPath);
+    private Optional<Path> locateAgent(JvmOptions.Agent agent, List<Path> classPath) {
+        var found = findAgentJar(agent.jar(), classPath);
         var listed = new ArrayList<>(sharedOptions);
         settings.jvmOptions().ifPresent(listed::addAll);
         if (found.isEmpty() && JvmOptions.parse(listed, false).agents().contains(agent)) {
             throw new IllegalArgumentException(
-                    "there is no agent jar '%s'; %s".formatted(agent.jar(), WHERE));
+                    "there is no agent jar '%s'; %s".formatted(agent.jar(), AGENT_LOCATION_HINT));
         }
         return found;
     }
 
     /// Finds the jar of an agent: as a real file, in the program's files, or by its name on the
     /// class path.
-    private Optional<Path> find(String jar, List<Path> classPath) {
+    private Optional<Path> findAgentJar(String jar, List<Path> classPath) {
         var name = new File(jar).getName();
         return Stream.of(
-                        Stream.of(jar).filter(it -> !it.startsWith(JARS)),
+                        Stream.of(jar).filter(it -> !it.startsWith(GUEST_JAR_DIRECTORY)),
                         settings.files().flatMap(ProgramFiles::folder).stream()
                                 .map(folder -> folder + "/" + jar),
                         classPath.stream()
@@ -205,7 +209,7 @@ public record ProgramLaunch(
 
     /// The jars in and below the directory of an executable jar that has a `Class-Path`. Such a jar
     /// may only be a launcher for the others, as with Quarkus.
-    public static Stream<Path> jarsAround(List<Path> classPath) {
+    public static Stream<Path> jarsBesideLaunchers(List<Path> classPath) {
         return classPath.stream()
                 .limit(1)
                 .filter(ProgramLaunch::isLauncher)

@@ -42,11 +42,11 @@ public record ProgramPaths(DataFiles inputs) {
     private static final FileMemo<Path, Boolean> VALID_JARS = new FileMemo<>();
 
     /// Returns the preprocessed scenario; a scenario without programs is unchanged.
-    public Mapping fill(Mapping scenario) {
+    public Mapping preprocess(Mapping scenario) {
         if (!(scenario.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
             return scenario;
         }
-        var found = changed(withAgents(programs), CLASS_PATH, this::classPath);
+        var found = mapValue(withAgents(programs), CLASS_PATH, this::resolveClassPath);
         var names = new ArrayList<Yaml>();
         var options = new JvmOptionSettings(inputs);
         options.check(programs);
@@ -54,26 +54,26 @@ public record ProgramPaths(DataFiles inputs) {
             if (entry.value() instanceof Mapping program) {
                 options.check(program);
                 var own =
-                        changed(
-                                named(
+                        mapValue(
+                                withDefaultMain(
                                         withCode(withDirectory(withAgents(program))),
                                         found.get(CLASS_PATH)),
                                 "versions",
-                                this::versions);
+                                this::resolveVersions);
                 found =
                         found.with(
                                 entry.name(),
-                                changed(
-                                        changed(
-                                                changed(own, "server", this::server),
+                                mapValue(
+                                        mapValue(
+                                                mapValue(own, "server", this::resolveServer),
                                                 FILES,
-                                                this::files),
+                                                this::resolveFiles),
                                         MAIN,
                                         this::main));
                 names.addAll(hosts(entry.key(), program));
             }
         }
-        options.remark();
+        options.reportIgnored();
         return ClusterRoles.addTo(scenario, programs)
                 .with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
@@ -90,36 +90,40 @@ public record ProgramPaths(DataFiles inputs) {
     }
 
     private Mapping withDirectory(Mapping program) {
-        return changed(withDefaultDirectory(program), DIRECTORY, this::folder);
+        return mapValue(withDefaultDirectory(program), DIRECTORY, this::resolveDirectory);
     }
 
     private Mapping withAgents(Mapping settings) {
         var place = settings.get("jvmOptions").orElse(settings).place();
-        return new AgentPaths(path -> ClassPath.inFull(Path.of(path), folder(place)).toString())
+        return new AgentPaths(path ->
+                ClassPath.toAbsolute(Path.of(path), resolveDirectory(place)).toString())
                 .in(settings);
     }
 
     private Mapping withCode(Mapping program) {
         var container =
                 new ImagePaths((path, place) ->
-                        ClassPath.inFull(Path.of(path), folder(place)).toString())
+                        ClassPath.toAbsolute(Path.of(path), resolveDirectory(place)).toString())
                         .in(program);
-        return changed(changed(container, CLASS_PATH, this::classPath), PROJECT, this::project);
+        return mapValue(
+                mapValue(container, CLASS_PATH, this::resolveClassPath),
+                PROJECT,
+                this::resolveProject);
     }
 
-    private Yaml project(Yaml given) {
+    private Yaml resolveProject(Yaml given) {
         if (given instanceof Mapping build) {
-            return changed(build, DIRECTORY, this::project);
+            return mapValue(build, DIRECTORY, this::resolveProject);
         }
         if (!(given instanceof Scalar(var place, var text, var type))
                 || type == Yaml.Type.REFUSED
                 || type == Yaml.Type.NULL) {
             return given;
         }
-        return folder(new Scalar(place, text, Yaml.Type.TEXT), true);
+        return resolveDirectory(new Scalar(place, text, Yaml.Type.TEXT), true);
     }
 
-    private Yaml versions(Yaml given) {
+    private Yaml resolveVersions(Yaml given) {
         if (!(given instanceof Mapping versions)) {
             return given;
         }
@@ -129,8 +133,11 @@ public record ProgramPaths(DataFiles inputs) {
                 filled =
                         filled.with(
                                 entry.name(),
-                                changed(
-                                        changed(withCode(version), DIRECTORY, this::folder),
+                                mapValue(
+                                        mapValue(
+                                                withCode(version),
+                                                DIRECTORY,
+                                                this::resolveDirectory),
                                         MAIN,
                                         this::main));
             }
@@ -167,7 +174,7 @@ public record ProgramPaths(DataFiles inputs) {
     /// Defaults `main` to the `Main-Class` of the program's only jar, as `java -jar` does.
     ///
     /// @param common the class path shared by all programs
-    private static Mapping named(Mapping program, Optional<Yaml> common) {
+    private static Mapping withDefaultMain(Mapping program, Optional<Yaml> common) {
         if (Stream.of(MAIN, PROJECT, "like", "service", "command", "image")
                         .anyMatch(key -> program.get(key).isPresent())
                 || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
@@ -175,7 +182,7 @@ public record ProgramPaths(DataFiles inputs) {
             return program;
         }
         return Optional.of(Path.of(text))
-                .flatMap(MainClasses::namedBy)
+                .flatMap(MainClasses::manifestMainClass)
                 .map(name -> program.completed(MAIN, new Scalar(place, name, type)))
                 .orElse(program);
     }
@@ -183,41 +190,41 @@ public record ProgramPaths(DataFiles inputs) {
     /// Resolves `main` if it names a source file; a class name is unchanged.
     private Yaml main(Yaml given) {
         return given instanceof Scalar scalar && scalar.text().endsWith(SourceFile.SUFFIX)
-                ? file(given)
+                ? resolveFile(given)
                 : given;
     }
 
-    private Yaml server(Yaml given) {
+    private Yaml resolveServer(Yaml given) {
         return given instanceof Mapping server
-                ? changed(changed(server, "path", this::file), "init", this::file)
+                ? mapValue(mapValue(server, "path", this::resolveFile), "init", this::resolveFile)
                 : given;
     }
 
-    private Yaml file(Yaml given) {
+    private Yaml resolveFile(Yaml given) {
         if (!(given instanceof Scalar(var place, var text, var type))) {
             return given;
         }
-        var file = ClassPath.inFull(Path.of(text), folder(place));
+        var file = ClassPath.toAbsolute(Path.of(text), resolveDirectory(place));
         if (!Files.exists(file)) {
-            missing("file", place, text);
+            reportMissing("file", place, text);
         }
         return new Scalar(place, file.toString(), type);
     }
 
-    private void missing(String what, Place place, String text) {
-        var path = folder(place).resolve(text).normalize();
-        var hint = ClassPath.hint(path);
-        var remedy = hint.isEmpty() ? ClassPath.ifMoved(text, folder(place)) : hint;
+    private void reportMissing(String what, Place place, String text) {
+        var path = resolveDirectory(place).resolve(text).normalize();
+        var hint = ClassPath.missingPathHint(path);
+        var remedy = hint.isEmpty() ? ClassPath.movedFileHint(text, resolveDirectory(place)) : hint;
         inputs.problems().add(place, "no such %s: %s%s".formatted(what, path, remedy));
     }
 
-    private static Mapping changed(Mapping mapping, String key, UnaryOperator<Yaml> change) {
+    private static Mapping mapValue(Mapping mapping, String key, UnaryOperator<Yaml> change) {
         return mapping.get(key)
                 .map(value -> mapping.with(key, change.apply(value)))
                 .orElse(mapping);
     }
 
-    private Yaml classPath(Yaml given) {
+    private Yaml resolveClassPath(Yaml given) {
         if (given instanceof Sequence list) {
             inputs.problems()
                     .add(
@@ -230,28 +237,28 @@ public record ProgramPaths(DataFiles inputs) {
             return given;
         }
         try {
-            return new Scalar(place, whole(text, place), type);
+            return new Scalar(place, absoluteClassPath(text, place), type);
         } catch (IllegalArgumentException e) {
             boolean hasHint = e.getMessage().contains(" — ");
-            var remedy = hasHint ? "" : ClassPath.ifMoved(text, folder(place));
+            var remedy = hasHint ? "" : ClassPath.movedFileHint(text, resolveDirectory(place));
             inputs.problems().add(place, e.getMessage() + remedy);
             return given;
         }
     }
 
-    private String whole(String text, Place place) {
-        var whole = ClassPath.inFull(text, folder(place));
-        ClassPath.of(whole, CLASS_PATH).places().forEach(ProgramPaths::check);
+    private String absoluteClassPath(String text, Place place) {
+        var whole = ClassPath.toAbsolute(text, resolveDirectory(place));
+        ClassPath.of(whole, CLASS_PATH).entries().forEach(ProgramPaths::checkClassPathEntry);
         return whole;
     }
 
-    private static void check(Path place) {
+    private static void checkClassPathEntry(Path place) {
         if (!Files.isDirectory(place)) {
-            VALID_JARS.get(place, List.of(place), () -> open(place));
+            VALID_JARS.get(place, List.of(place), () -> validateJar(place));
         }
     }
 
-    private static boolean open(Path jar) {
+    private static boolean validateJar(Path jar) {
         try (var _ = new JarFile(jar.toFile())) {
             return true;
         } catch (IOException e) {
@@ -262,26 +269,26 @@ public record ProgramPaths(DataFiles inputs) {
         }
     }
 
-    private Yaml files(Yaml given) {
+    private Yaml resolveFiles(Yaml given) {
         return given instanceof Mapping files
-                ? changed(files, "folder", this::folder)
-                : folder(given);
+                ? mapValue(files, "folder", this::resolveDirectory)
+                : resolveDirectory(given);
     }
 
-    private Yaml folder(Yaml given) {
-        return folder(given, false);
+    private Yaml resolveDirectory(Yaml given) {
+        return resolveDirectory(given, false);
     }
 
     /// @param isQuotedInFull whether an error gives the absolute path, as those of builds do
-    private Yaml folder(Yaml given, boolean isQuotedInFull) {
+    private Yaml resolveDirectory(Yaml given, boolean isQuotedInFull) {
         if (!(given instanceof Scalar(var place, var text, var type))) {
             return given;
         }
         try {
-            var folder = ClassPath.inFull(Path.of(text), folder(place));
+            var folder = ClassPath.toAbsolute(Path.of(text), resolveDirectory(place));
             var resolved = new Scalar(place, folder.toString(), type);
             if (!Files.isDirectory(folder)) {
-                missing("directory", place, isQuotedInFull ? resolved.text() : text);
+                reportMissing("directory", place, isQuotedInFull ? resolved.text() : text);
             }
             return resolved;
         } catch (InvalidPathException e) {
@@ -290,7 +297,7 @@ public record ProgramPaths(DataFiles inputs) {
         }
     }
 
-    private Path folder(Place place) {
-        return inputs.beside(place).orElse(Path.of(""));
+    private Path resolveDirectory(Place place) {
+        return inputs.baseDirectory(place).orElse(Path.of(""));
     }
 }

@@ -270,7 +270,7 @@ public record ProgramSettings(
         if (image.isEmpty()
                 && like.isEmpty()
                 && healthcheck.filter(it -> !it.hasProbe()).isPresent()) {
-            throw new IllegalArgumentException(HealthCheckSettings.EITHER);
+            throw new IllegalArgumentException(HealthCheckSettings.TEST_OR_HTTP_MESSAGE);
         }
         if (restartOn.isPresent() && restartAfter.isEmpty() && like.isEmpty()) {
             throw new IllegalArgumentException(
@@ -434,7 +434,7 @@ public record ProgramSettings(
 
     /// Merges these settings over those of another program, as `like` does. `replicas`, `before`,
     /// `depends_on` and `aliases` are not inherited.
-    public ProgramSettings besides(ProgramSettings other) {
+    public ProgramSettings mergedOver(ProgramSettings other) {
         return new ProgramSettings(
                 other.like,
                 main.or(other::main),
@@ -446,9 +446,9 @@ public record ProgramSettings(
                 replicas,
                 arguments.isEmpty() ? other.arguments : arguments,
                 before,
-                files.map(own -> other.files.map(own::besides).orElse(own)).or(other::files),
-                with(other.properties, properties),
-                with(other.environment, environment),
+                files.map(own -> other.files.map(own::mergedOver).orElse(own)).or(other::files),
+                mergeMaps(other.properties, properties),
+                mergeMaps(other.environment, environment),
                 hasOwnCode() ? classPath : other.classPath,
                 libraries.or(other::libraries),
                 versions.or(other::versions),
@@ -457,7 +457,8 @@ public record ProgramSettings(
                 restartOn.or(other::restartOn),
                 enableAssertions.or(other::enableAssertions),
                 jvmOptions.or(other::jvmOptions),
-                commands.map(own -> with(other.commands.orElse(Map.of()), own)).or(other::commands),
+                commands.map(own -> mergeMaps(other.commands.orElse(Map.of()), own))
+                        .or(other::commands),
                 nativeLibraries.or(other::nativeLibraries),
                 cpu.or(other::cpu),
                 healthcheck.or(other::healthcheck),
@@ -470,10 +471,11 @@ public record ProgramSettings(
                 init.or(other::init),
                 volumes.or(other::volumes),
                 aliases,
-                forward.map(own -> with(other.forward.orElse(Map.of()), own)).or(other::forward));
+                forward.map(own -> mergeMaps(other.forward.orElse(Map.of()), own))
+                        .or(other::forward));
     }
 
-    private static <V> Map<String, V> with(Map<String, V> some, Map<String, V> more) {
+    private static <V> Map<String, V> mergeMaps(Map<String, V> some, Map<String, V> more) {
         var all = new LinkedHashMap<>(some);
         all.putAll(more);
         return all;

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 final class ProjectView {
 
     private static final int MAX_FILES = 100_000;
-    private static final Set<String> HIDDEN =
+    private static final Set<String> HIDDEN_NAMES =
             Set.of(".git", ".hg", ".svn", ".idea", "__pycache__", ".pytest_cache", ".mypy_cache");
 
     private final Path directory;
     private FileTemplate template;
-    private int seen;
+    private int fileCount;
 
     ProjectView(Path given) {
         try {
@@ -45,7 +45,8 @@ final class ProjectView {
     FileTemplate template() {
         if (template == null) {
             try {
-                template = FileTemplate.of(directory, CommandProgram.DIRECTORY, this::access);
+                template =
+                        FileTemplate.of(directory, CommandProgram.WORKING_DIRECTORY, this::access);
             } catch (UncheckedIOException e) {
                 throw new IllegalArgumentException(
                         "%s cannot be read; set 'directory' to one with only the program's files"
@@ -61,7 +62,7 @@ final class ProjectView {
     /// The files with installed packages among them, named from the directory, for a bind mount.
     ///
     /// @throws IllegalArgumentException if the directory cannot be read, or has too many files
-    FileTemplate everyFile() {
+    FileTemplate templateWithPackages() {
         try {
             return FileTemplate.of(
                     directory,
@@ -83,7 +84,7 @@ final class ProjectView {
         return template().readOnly().stream()
                 .map(it ->
                         directory.resolve(
-                                Path.of(CommandProgram.DIRECTORY).relativize(Path.of(it))))
+                                Path.of(CommandProgram.WORKING_DIRECTORY).relativize(Path.of(it))))
                 .filter(ProjectView::isPythonEnvironment)
                 .toList();
     }
@@ -101,7 +102,7 @@ final class ProjectView {
     }
 
     private FileTemplate.Access access(Path entry) {
-        if (++seen > MAX_FILES) {
+        if (++fileCount > MAX_FILES) {
             throw new IllegalArgumentException(
                     "%s has more than %s files; set 'directory', or the source of the volume, to one with only the program's files"
                             .formatted(directory, MAX_FILES));
@@ -111,9 +112,9 @@ final class ProjectView {
                     ? FileTemplate.Access.HIDDEN
                     : FileTemplate.Access.PRIVATE;
         }
-        if (HIDDEN.contains(entry.getFileName().toString())
+        if (HIDDEN_NAMES.contains(entry.getFileName().toString())
                 || entry.equals(UserCache.folder())
-                || ProgramDirectories.contain(entry)
+                || ProgramDirectories.holdsProgramRoots(entry)
                 || holdsResults(entry)) {
             return FileTemplate.Access.HIDDEN;
         }

@@ -23,8 +23,9 @@ import java.util.TreeMap;
 /// How the files of a container differ from those with which it has started. It is stored in a
 /// directory, beside the contents of the changed files.
 ///
-/// @param changed by name
-record RootChanges(Path directory, List<String> removed, SortedMap<String, Entry> changed) {
+/// @param changedEntries by name
+record RootChanges(
+        Path directory, List<String> removedPaths, SortedMap<String, Entry> changedEntries) {
     private static final String INDEX = "index";
     private static final String CONTENTS = "contents";
 
@@ -69,10 +70,10 @@ record RootChanges(Path directory, List<String> removed, SortedMap<String, Entry
                 new DataInputStream(
                         new BufferedInputStream(Files.newInputStream(directory.resolve(INDEX))))) {
             for (int left = in.readInt(); left > 0; left--) {
-                changes.removed.add(in.readUTF());
+                changes.removedPaths.add(in.readUTF());
             }
             for (int left = in.readInt(); left > 0; left--) {
-                changes.changed.put(
+                changes.changedEntries.put(
                         in.readUTF(),
                         new Entry(
                                 FileType.valueOf(in.readUTF()),
@@ -92,8 +93,8 @@ record RootChanges(Path directory, List<String> removed, SortedMap<String, Entry
 
     ContainerRoot applyTo(ContainerRoot initial) {
         var root = initial.copy();
-        removed.forEach(root::remove);
-        changed.forEach(root::put);
+        removedPaths.forEach(root::remove);
+        changedEntries.forEach(root::put);
         return root;
     }
 }

@@ -17,9 +17,9 @@ public sealed interface ServerChoice {
 
     /// Faultline's substitute.
     ///
-    /// @param obstacle why the real server cannot run, and the remedy; empty if the scenario asks
-    ///   for the substitute
-    record Substituted(Optional<String> obstacle) implements ServerChoice {}
+    /// @param reason why the real server cannot run, and the remedy; empty if the scenario asks for
+    ///   the substitute
+    record Substituted(Optional<String> reason) implements ServerChoice {}
 
     /// Finds, installs and initialises the server, unless this JVM has done so.
     ///

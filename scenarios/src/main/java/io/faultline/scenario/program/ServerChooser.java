@@ -13,33 +13,33 @@ import java.util.function.Supplier;
 /// substitute. Tries to find and initialise the real server, and falls back to the substitute if
 /// that fails and the scenario allows it. The choice is cached per [ServerRequest].
 final class ServerChooser {
-    private static final Map<ServerRequest, ServerChoice> CHOSEN =
+    private static final Map<ServerRequest, ServerChoice> CHOICE_CACHE =
             new HashMap<>(); // never iterated
 
     /// Whether this machine can run native programs at all.
     private static final class Support {
-        private static final Optional<String> OBSTACLE = Supervisor.obstacle();
+        private static final Optional<String> UNSUPPORTED_REASON = Supervisor.unsupportedReason();
     }
 
     private ServerChooser() {}
 
     static synchronized ServerChoice choose(ServerRequest request) {
-        return CHOSEN.computeIfAbsent(
+        return CHOICE_CACHE.computeIfAbsent(
                 request,
                 _ ->
                         choose(
                                 request,
-                                new ServerFinder(ServerChooser::say),
-                                ServerChooser::obstacle,
-                                ServerChooser::say));
+                                new ServerFinder(ServerChooser::reportProgress),
+                                ServerChooser::whyNativeUnsupported,
+                                ServerChooser::reportProgress));
     }
 
     /// Why this machine cannot run native programs, and the remedy.
-    static Optional<String> obstacle() {
-        return Support.OBSTACLE;
+    static Optional<String> whyNativeUnsupported() {
+        return Support.UNSUPPORTED_REASON;
     }
 
-    private static void say(String progress) {
+    private static void reportProgress(String progress) {
         System.err.println("faultline: " + progress);
     }
 

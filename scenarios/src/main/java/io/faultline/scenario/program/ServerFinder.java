@@ -46,13 +46,14 @@ public final class ServerFinder {
     /// Describes what a service would run by default, without installing anything.
     public static String describe(NativeServer.Origin origin) {
         var finder = new ServerFinder(_ -> {});
-        return finder.installed(origin)
+        return finder.installedServers(origin)
                 .findFirst()
                 .or(() ->
                         origin.condaPackage()
                                 .flatMap(it ->
-                                        finder.conda.existing(ServiceKind.condaSpecification(it)))
-                                .flatMap(home -> finder.in(origin, home).findFirst()))
+                                        finder.conda.findExisting(
+                                                ServiceKind.condaSpecification(it)))
+                                .flatMap(home -> finder.findInHome(origin, home).findFirst()))
                 .map(it -> it + ", " + it.executable())
                 .orElseGet(() ->
                         origin.condaPackage().isPresent() && finder.conda.tool().isPresent()
@@ -63,9 +64,9 @@ public final class ServerFinder {
     /// @throws IllegalArgumentException if no matching server is installed or can be installed
     ServerInstallation find(NativeServer.Origin origin, ServerSettings settings) {
         var version = settings.version().map(Literal::text);
-        Predicate<ServerInstallation> fits = it -> version.map(it::is).orElse(true);
+        Predicate<ServerInstallation> fits = it -> version.map(it::matchesVersion).orElse(true);
         if (settings.path().isPresent()) {
-            var found = at(origin, Path.of(settings.path().get()));
+            var found = findAtPath(origin, Path.of(settings.path().get()));
             if (!fits.test(found)) {
                 throw new IllegalArgumentException(
                         "%s is %s, not version %s; change 'path' or 'version'"
@@ -73,7 +74,7 @@ public final class ServerFinder {
             }
             return found;
         }
-        return installed(origin)
+        return installedServers(origin)
                 .filter(fits)
                 .findFirst()
                 .or(() ->
@@ -86,7 +87,7 @@ public final class ServerFinder {
                                                 it,
                                                 "choose another server.version, or set"
                                                         + " server.path"))
-                                .flatMap(home -> in(origin, home).findFirst()))
+                                .flatMap(home -> findInHome(origin, home).findFirst()))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "%s%s is not installed; %s"
@@ -106,8 +107,10 @@ public final class ServerFinder {
                 .collect(Collectors.joining(", or "));
     }
 
-    private ServerInstallation at(NativeServer.Origin origin, Path path) {
-        return (Files.isDirectory(path) ? in(origin, path).findFirst() : inspect(origin, path))
+    private ServerInstallation findAtPath(NativeServer.Origin origin, Path path) {
+        return (Files.isDirectory(path)
+                        ? findInHome(origin, path).findFirst()
+                        : inspect(origin, path))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "%s is not an installation of %s; 'path' must name its executable %s, or the directory above it"
@@ -118,7 +121,7 @@ public final class ServerFinder {
     }
 
     /// The installed servers: those on the `PATH` first, then the others, newest version first.
-    private Stream<ServerInstallation> installed(NativeServer.Origin origin) {
+    private Stream<ServerInstallation> installedServers(NativeServer.Origin origin) {
         var path =
                 Stream.concat(
                                 environment.get("PATH").stream()
@@ -127,7 +130,7 @@ public final class ServerFinder {
                         .map(Path::of)
                         .toList();
         var versioned =
-                origin.versionedIn().stream()
+                origin.versionedDirectories().stream()
                         .flatMap(it -> Stream.ofNullable(new File(it).listFiles()))
                         .flatMap(Stream::of)
                         .sorted(
@@ -136,14 +139,16 @@ public final class ServerFinder {
                                         .thenComparing(File::getName)
                                         .reversed());
         return Stream.concat(
-                among(origin, path), versioned.flatMap(home -> in(origin, home.toPath())));
+                findInDirectories(origin, path),
+                versioned.flatMap(home -> findInHome(origin, home.toPath())));
     }
 
-    private Stream<ServerInstallation> in(NativeServer.Origin origin, Path home) {
-        return among(origin, List.of(home.resolve("bin"), home.resolve("sbin"), home));
+    private Stream<ServerInstallation> findInHome(NativeServer.Origin origin, Path home) {
+        return findInDirectories(origin, List.of(home.resolve("bin"), home.resolve("sbin"), home));
     }
 
-    private Stream<ServerInstallation> among(NativeServer.Origin origin, List<Path> directories) {
+    private Stream<ServerInstallation> findInDirectories(
+            NativeServer.Origin origin, List<Path> directories) {
         return origin.products().stream()
                 .flatMap(product ->
                         directories.stream()
@@ -163,7 +168,7 @@ public final class ServerFinder {
             var executable = Files.exists(named) && Files.isSameFile(named, real) ? named : real;
             var process =
                     environment
-                            .process(
+                            .processBuilder(
                                     List.of(executable.toString(), "--version"),
                                     executable.getParent())
                             .start();

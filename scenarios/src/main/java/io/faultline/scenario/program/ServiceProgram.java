@@ -29,7 +29,8 @@ public final class ServiceProgram {
     ///
     /// @param settings of a program that names a service
     /// @param hosts all hosts of the service
-    public static ProgramSettings on(String host, List<String> hosts, ProgramSettings settings) {
+    public static ProgramSettings settingsForHost(
+            String host, List<String> hosts, ProgramSettings settings) {
         var service = settings.service().orElseThrow();
         var overrides = new LinkedHashMap<String, String>();
         settings.properties().forEach((key, value) -> overrides.put(key, value.text()));
@@ -57,7 +58,7 @@ public final class ServiceProgram {
                         Optional.empty(),
                         "main",
                         own.main())
-                .besides(own);
+                .mergedOver(own);
     }
 
     /// The class path of a service that runs as a Java program: Faultline's substitute or starter

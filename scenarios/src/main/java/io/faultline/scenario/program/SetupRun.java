@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 record SetupRun(List<String> arguments, List<String> installations, String root)
         implements WorkerJob<Optional<String>> {
     /// The time limit, in virtual time.
-    private static final Duration LIMIT = Duration.ofHours(1);
+    private static final Duration TIME_LIMIT = Duration.ofHours(1);
 
     private static final int QUOTED_LINES = 6;
 
     /// Runs the command, and returns its last lines of output if it fails.
     ///
     /// @param root the real directory that serves as the host's root; its name is the host name
-    static Optional<String> failure(NativeCommand command, Path root) {
+    static Optional<String> runAndReportFailure(NativeCommand command, Path root) {
         var installations = command.installations().stream().map(Path::toString).toList();
         return WorkerJvmPool.runOnce(
                 JvmCommand.UNPATCHED,
@@ -51,7 +51,7 @@ record SetupRun(List<String> arguments, List<String> installations, String root)
         try (var setup =
                 new SetupSimulation(
                         List.of(new NativeSpec(host, new NativeLaunch(command), Path.of(root))))) {
-            return setup.awaitSuccess(host, LIMIT)
+            return setup.awaitSuccess(host, TIME_LIMIT)
                     ? Optional.empty()
                     : Optional.of(lastLines(setup.trace()));
         } catch (UnsupportedInSimulation e) {

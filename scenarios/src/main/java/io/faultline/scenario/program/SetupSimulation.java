@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 public final class SetupSimulation implements AutoCloseable {
 
     /// How long a server may take to stop, which is more than its stop timeout.
-    private static final Duration SHUTDOWN = Duration.ofSeconds(30);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final int SIGNALLED = 128;
+    private static final int SIGNAL_EXIT_CODE_BASE = 128;
 
     private final Simulation simulation = new Simulation(0);
     private World world;
@@ -100,7 +100,7 @@ public final class SetupSimulation implements AutoCloseable {
     /// @return whether it has exited with 0
     public boolean stop(NodeId host) {
         simulation.within(() -> world.node(host).leave(() -> {}));
-        return awaitSuccess(host, SHUTDOWN);
+        return awaitSuccess(host, SHUTDOWN_TIMEOUT);
     }
 
     /// Stops a container.
@@ -108,21 +108,22 @@ public final class SetupSimulation implements AutoCloseable {
     /// @return whether its program has ended because of the stop signal, before it was killed
     boolean stopCleanly(NodeId host, int signal) {
         return stop(host)
-                || trace().all(ProgramExited.class).anyMatch(it -> it.code() == SIGNALLED + signal);
+                || trace().all(ProgramExited.class)
+                        .anyMatch(it -> it.code() == SIGNAL_EXIT_CODE_BASE + signal);
     }
 
-    Set<Integer> listening(NodeId host) {
+    Set<Integer> listeningPorts(NodeId host) {
         return NameService.of(world).stack(world.node(host)).listening();
     }
 
     /// Whether a program has asked for a host that is not part of this simulation.
-    boolean hasMissedHost() {
+    boolean hasRequestedUnknownHost() {
         return !NameService.of(world).unreached().isEmpty();
     }
 
     /// Whether the programs have needed no other host, and have done nothing that a check must see.
     public boolean isSelfContained() {
-        return !hasMissedHost()
+        return !hasRequestedUnknownHost()
                 && !trace().has(UnsupportedFeature.class)
                 && !trace().has(AntithesisOutput.class);
     }

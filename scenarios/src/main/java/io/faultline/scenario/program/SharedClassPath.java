@@ -18,20 +18,20 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
 
     /// The jars and directories of a program: those that the scenario specifies, or else those of
     /// the caller.
-    public List<Path> places(ProgramSettings program) {
-        var text = specified(program).orElseGet(SharedClassPath::ofCaller);
-        return ClassPath.of(text, "classPath").places();
+    public List<Path> entriesFor(ProgramSettings program) {
+        var text = specifiedClassPath(program).orElseGet(SharedClassPath::callerClassPath);
+        return ClassPath.of(text, "classPath").entries();
     }
 
     /// The class path that the scenario specifies for a program, with its libraries.
-    Optional<String> specified(ProgramSettings program) {
+    Optional<String> specifiedClassPath(ProgramSettings program) {
         if (program.isNative()) {
             return Optional.empty();
         }
         if (program.service().isPresent()) {
             return program.service().map(ServiceProgram::classPath);
         }
-        return joined(
+        return withLibraries(
                 program.project()
                         .map(project -> new ProjectModules(project).module().classPath())
                         .or(program::classPath)
@@ -44,7 +44,8 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
         return program.libraries().orElse(program.hasOwnCode() ? List.of() : libraries);
     }
 
-    private static Optional<String> joined(Optional<String> classPath, List<Library> libraries) {
+    private static Optional<String> withLibraries(
+            Optional<String> classPath, List<Library> libraries) {
         return Stream.concat(
                         classPath.stream(),
                         Libraries.of(libraries).map(Libraries::classPath).stream())
@@ -53,13 +54,13 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
 
     /// The class path for programs that specify none: that of `--class-path`, or else that of this
     /// JVM, such as a test's.
-    static String ofCaller() {
+    static String callerClassPath() {
         var places = OwnCode.places();
         if (!places.isEmpty()) {
             return String.join(File.pathSeparator, places);
         }
         // The JVM ignores missing entries, such as the conf directory of a Spark executor.
-        var entries = ClassPath.inFull(System.getProperty("java.class.path"), Path.of(""));
+        var entries = ClassPath.toAbsolute(System.getProperty("java.class.path"), Path.of(""));
         return Stream.of(entries.split(File.pathSeparator))
                 .filter(entry -> entry.endsWith("*") || new File(entry).exists())
                 .collect(Collectors.joining(File.pathSeparator));

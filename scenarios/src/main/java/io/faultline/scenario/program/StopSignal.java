@@ -11,9 +11,9 @@ final class StopSignal {
                          + " CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR"
                          + " SYS")
                             .split(" "));
-    private static final String REAL_TIME = "RTMIN+";
+    private static final String REAL_TIME_PREFIX = "RTMIN+";
     private static final int FIRST_REAL_TIME = 34;
-    private static final int LAST = 64;
+    private static final int MAX_SIGNAL = 64;
 
     private StopSignal() {}
 
@@ -22,11 +22,11 @@ final class StopSignal {
     static int number(String text) {
         var upper = text.toUpperCase(Locale.ROOT);
         var name = upper.startsWith("SIG") ? upper.substring("SIG".length()) : upper;
-        for (int number = 1; number <= LAST; number++) {
+        for (int number = 1; number <= MAX_SIGNAL; number++) {
             if (name.equals(Integer.toString(number))
                     || number == NAMES.indexOf(name) + 1
                     || number >= FIRST_REAL_TIME
-                            && name.equals(REAL_TIME + (number - FIRST_REAL_TIME))) {
+                            && name.equals(REAL_TIME_PREFIX + (number - FIRST_REAL_TIME))) {
                 return number;
             }
         }

@@ -51,7 +51,8 @@ final class StringArguments {
     record Call(InvokeInstruction instruction, int line, List<Optional<String>> slots) {}
 
     private final List<Call> calls = new ArrayList<>();
-    private final Map<Label, List<Optional<String>>> jumps = new HashMap<>(); // never iterated
+    private final Map<Label, List<Optional<String>>> stacksByJumpTarget =
+            new HashMap<>(); // never iterated
     private List<Optional<String>> stack = new ArrayList<>();
     private boolean fallsThrough = true;
     private int line;
@@ -64,9 +65,10 @@ final class StringArguments {
         for (var element : code) {
             switch (element) {
                 case ExceptionCatch handler ->
-                        analysis.jumps.put(handler.handler(), List.of(Optional.empty()));
+                        analysis.stacksByJumpTarget.put(
+                                handler.handler(), List.of(Optional.empty()));
                 case LineNumber number -> analysis.line = number.line();
-                case LabelTarget target -> analysis.arrive(target.label());
+                case LabelTarget target -> analysis.onLabel(target.label());
                 case Instruction instruction -> analysis.execute(instruction);
                 default -> {}
             }
@@ -74,19 +76,19 @@ final class StringArguments {
         return analysis.calls;
     }
 
-    private void arrive(Label label) {
+    private void onLabel(Label label) {
         if (fallsThrough) {
-            jump(label);
+            recordJump(label);
         }
-        stack = new ArrayList<>(jumps.getOrDefault(label, List.of()));
-        fallsThrough = fallsThrough || jumps.containsKey(label);
+        stack = new ArrayList<>(stacksByJumpTarget.getOrDefault(label, List.of()));
+        fallsThrough = fallsThrough || stacksByJumpTarget.containsKey(label);
     }
 
-    private void jump(Label target) {
-        jumps.merge(target, List.copyOf(stack), StringArguments::common);
+    private void recordJump(Label target) {
+        stacksByJumpTarget.merge(target, List.copyOf(stack), StringArguments::mergeStacks);
     }
 
-    private static List<Optional<String>> common(
+    private static List<Optional<String>> mergeStacks(
             List<Optional<String>> one, List<Optional<String>> other) {
         var common = new ArrayList<Optional<String>>();
         for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
@@ -100,30 +102,31 @@ final class StringArguments {
         switch (instruction) {
             case ConstantInstruction it when it.constantValue() instanceof String text ->
                     stack.add(Optional.of(text));
-            case ConstantInstruction it -> replace(0, it.typeKind().slotSize());
-            case LoadInstruction it -> replace(0, it.typeKind().slotSize());
-            case StoreInstruction it -> replace(it.typeKind().slotSize(), 0);
-            case ArrayLoadInstruction it -> replace(2, it.typeKind().slotSize());
-            case ArrayStoreInstruction it -> replace(2 + it.typeKind().slotSize(), 0);
-            case ConvertInstruction it -> replace(it.fromType().slotSize(), it.toType().slotSize());
-            case NewObjectInstruction _ -> replace(0, 1);
+            case ConstantInstruction it -> popAndPush(0, it.typeKind().slotSize());
+            case LoadInstruction it -> popAndPush(0, it.typeKind().slotSize());
+            case StoreInstruction it -> popAndPush(it.typeKind().slotSize(), 0);
+            case ArrayLoadInstruction it -> popAndPush(2, it.typeKind().slotSize());
+            case ArrayStoreInstruction it -> popAndPush(2 + it.typeKind().slotSize(), 0);
+            case ConvertInstruction it ->
+                    popAndPush(it.fromType().slotSize(), it.toType().slotSize());
+            case NewObjectInstruction _ -> popAndPush(0, 1);
             case NewPrimitiveArrayInstruction _,
                     NewReferenceArrayInstruction _,
                     TypeCheckInstruction _ ->
-                    replace(1, 1);
-            case NewMultiArrayInstruction it -> replace(it.dimensions(), 1);
-            case MonitorInstruction _ -> replace(1, 0);
-            case OperatorInstruction it -> operate(it);
-            case FieldInstruction it -> access(it.opcode(), slots(it.typeSymbol()));
-            case StackInstruction it -> rearrange(it.opcode());
+                    popAndPush(1, 1);
+            case NewMultiArrayInstruction it -> popAndPush(it.dimensions(), 1);
+            case MonitorInstruction _ -> popAndPush(1, 0);
+            case OperatorInstruction it -> executeOperator(it);
+            case FieldInstruction it -> executeFieldAccess(it.opcode(), slots(it.typeSymbol()));
+            case StackInstruction it -> executeStackInstruction(it.opcode());
             case InvokeDynamicInstruction it -> invoke(it.typeSymbol(), 0);
             case InvokeInstruction it -> {
                 int receiver = it.opcode() == Opcode.INVOKESTATIC ? 0 : 1;
                 calls.add(new Call(it, line, invoke(it.typeSymbol(), receiver)));
             }
-            case BranchInstruction it -> branch(it);
-            case TableSwitchInstruction it -> select(it.defaultTarget(), it.cases());
-            case LookupSwitchInstruction it -> select(it.defaultTarget(), it.cases());
+            case BranchInstruction it -> executeBranch(it);
+            case TableSwitchInstruction it -> executeSwitch(it.defaultTarget(), it.cases());
+            case LookupSwitchInstruction it -> executeSwitch(it.defaultTarget(), it.cases());
             case ReturnInstruction _, ThrowInstruction _ -> fallsThrough = false;
             default -> {}
         }
@@ -136,7 +139,7 @@ final class StringArguments {
     /// Pops some slots, and pushes others that are not string constants.
     ///
     /// @return the popped slots, the top one last
-    private List<Optional<String>> replace(int popped, int pushed) {
+    private List<Optional<String>> popAndPush(int popped, int pushed) {
         stack.addAll(0, Collections.nCopies(Math.max(0, popped - stack.size()), Optional.empty()));
         var top = stack.subList(stack.size() - popped, stack.size());
         var values = List.copyOf(top);
@@ -147,61 +150,61 @@ final class StringArguments {
 
     private List<Optional<String>> invoke(MethodTypeDesc type, int receiver) {
         int arguments = type.parameterList().stream().mapToInt(StringArguments::slots).sum();
-        return replace(receiver + arguments, slots(type.returnType()));
+        return popAndPush(receiver + arguments, slots(type.returnType()));
     }
 
-    private void operate(OperatorInstruction operator) {
+    private void executeOperator(OperatorInstruction operator) {
         int size = operator.typeKind().slotSize();
         switch (operator.opcode()) {
-            case ARRAYLENGTH, INEG, LNEG, FNEG, DNEG -> replace(size, size);
-            case LSHL, LSHR, LUSHR -> replace(size + 1, size);
-            case LCMP, DCMPL, DCMPG -> replace(4, 1);
-            default -> replace(2 * size, size);
+            case ARRAYLENGTH, INEG, LNEG, FNEG, DNEG -> popAndPush(size, size);
+            case LSHL, LSHR, LUSHR -> popAndPush(size + 1, size);
+            case LCMP, DCMPL, DCMPG -> popAndPush(4, 1);
+            default -> popAndPush(2 * size, size);
         }
     }
 
-    private void access(Opcode opcode, int size) {
+    private void executeFieldAccess(Opcode opcode, int size) {
         switch (opcode) {
-            case GETSTATIC -> replace(0, size);
-            case GETFIELD -> replace(1, size);
-            case PUTSTATIC -> replace(size, 0);
-            default -> replace(1 + size, 0);
+            case GETSTATIC -> popAndPush(0, size);
+            case GETFIELD -> popAndPush(1, size);
+            case PUTSTATIC -> popAndPush(size, 0);
+            default -> popAndPush(1 + size, 0);
         }
     }
 
-    private void rearrange(Opcode opcode) {
+    private void executeStackInstruction(Opcode opcode) {
         switch (opcode) {
-            case POP -> replace(1, 0);
-            case POP2 -> replace(2, 0);
+            case POP -> popAndPush(1, 0);
+            case POP2 -> popAndPush(2, 0);
             case DUP -> duplicate(1, 0);
             case DUP_X1 -> duplicate(1, 1);
             case DUP_X2 -> duplicate(1, 2);
             case DUP2 -> duplicate(2, 0);
             case DUP2_X1 -> duplicate(2, 1);
             case DUP2_X2 -> duplicate(2, 2);
-            default -> stack.addAll(replace(2, 0).reversed());
+            default -> stack.addAll(popAndPush(2, 0).reversed());
         }
     }
 
     private void duplicate(int copied, int skipped) {
-        var top = replace(copied + skipped, 0);
+        var top = popAndPush(copied + skipped, 0);
         stack.addAll(top.subList(skipped, top.size()));
         stack.addAll(top);
     }
 
-    private void branch(BranchInstruction branch) {
+    private void executeBranch(BranchInstruction branch) {
         switch (branch.opcode()) {
             case GOTO, GOTO_W -> fallsThrough = false;
-            case IFEQ, IFNE, IFLT, IFGE, IFGT, IFLE, IFNULL, IFNONNULL -> replace(1, 0);
-            default -> replace(2, 0);
+            case IFEQ, IFNE, IFLT, IFGE, IFGT, IFLE, IFNULL, IFNONNULL -> popAndPush(1, 0);
+            default -> popAndPush(2, 0);
         }
-        jump(branch.target());
+        recordJump(branch.target());
     }
 
-    private void select(Label otherwise, List<SwitchCase> cases) {
-        replace(1, 0);
-        jump(otherwise);
-        cases.forEach(each -> jump(each.target()));
+    private void executeSwitch(Label otherwise, List<SwitchCase> cases) {
+        popAndPush(1, 0);
+        recordJump(otherwise);
+        cases.forEach(each -> recordJump(each.target()));
         fallsThrough = false;
     }
 }

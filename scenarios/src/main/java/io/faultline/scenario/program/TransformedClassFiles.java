@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 /// instrumentation code, so a different Faultline build does not reuse it.
 public final class TransformedClassFiles {
 
-    private static String code;
+    private static String codeChecksum;
 
     private TransformedClassFiles() {}
 
@@ -23,13 +23,14 @@ public final class TransformedClassFiles {
     ///
     /// @param jdk identifies the patched JDK
     public static synchronized String option(String jdk) throws IOException {
-        if (code == null) {
-            code =
+        if (codeChecksum == null) {
+            codeChecksum =
                     checksumOfModule(TransformedClasses.class)
                             + checksumOfModule(CallRedirector.class);
         }
-        return TransformedClasses.option(
-                UserCache.folder().resolve("transformed").toAbsolutePath(), jdk + "-" + code);
+        return TransformedClasses.jvmOption(
+                UserCache.folder().resolve("transformed").toAbsolutePath(),
+                jdk + "-" + codeChecksum);
     }
 
     /// Covers the whole jar or directory that contains a class of the transforming code.

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /// @param target an absolute path in the container
 public record Volume(Optional<String> source, String target, boolean isReadOnly) {
     /// The options that only concern a real engine.
-    private static final Set<String> WITHOUT_EFFECT =
+    private static final Set<String> IGNORED_OPTIONS =
             Set.of("rw", "z", "Z", "cached", "delegated", "consistent");
 
     /// @throws IllegalArgumentException if the text has another syntax
@@ -29,7 +29,7 @@ public record Volume(Optional<String> source, String target, boolean isReadOnly)
         if (!target.startsWith("/")
                 || Path.of(target).normalize().getNameCount() == 0
                 || options.stream()
-                        .anyMatch(it -> !"ro".equals(it) && !WITHOUT_EFFECT.contains(it))) {
+                        .anyMatch(it -> !"ro".equals(it) && !IGNORED_OPTIONS.contains(it))) {
             throw new IllegalArgumentException(
                     "a volume must be ./SOURCE:/TARGET, NAME:/TARGET or /TARGET, optionally followed by :ro; got '%s'"
                             .formatted(text));

@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
 /// Markdown to `docs/reference`.
 ///
 /// @param name the name of the page and of its file
-/// @param about a one-line summary
+/// @param description a one-line summary
 /// @param contents generates the sections
-public record ReferencePage(String name, String about, Supplier<List<ReferenceSection>> contents) {
+public record ReferencePage(
+        String name, String description, Supplier<List<ReferenceSection>> contents) {
 
     public List<ReferenceSection> sections() {
         return contents.get();
@@ -20,7 +21,7 @@ public record ReferencePage(String name, String about, Supplier<List<ReferenceSe
     /// The page as Markdown.
     public String markdown() {
         return "# %s\n\n%s. Also available as `faultline help %s`.\n"
-                        .formatted(capitalized(name), capitalized(about), name)
+                        .formatted(capitalized(name), capitalized(description), name)
                 + sections().stream()
                         .map(section -> "\n" + section.markdown())
                         .collect(Collectors.joining());

@@ -36,7 +36,7 @@ public record ReferenceSection(
     }
 
     /// A copy with only the given rows.
-    public ReferenceSection with(List<List<String>> some) {
+    public ReferenceSection withRows(List<List<String>> some) {
         return new ReferenceSection(title, path, text, columns, some);
     }
 

@@ -11,7 +11,7 @@ import io.faultline.report.text.Quantity;
 public record CommonLine(String text, int passingRunsWithIt, int passingRuns) {
 
     /// For example `in 2 of 209 passing runs`.
-    String rarity() {
+    String describeRarity() {
         return "in %s of %s"
                 .formatted(
                         passingRunsWithIt == 0 ? "none" : Quantity.count(passingRunsWithIt),

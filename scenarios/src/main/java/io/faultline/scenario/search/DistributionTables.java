@@ -22,46 +22,47 @@ record DistributionTables(SearchSummary summary) {
     private static final int BINS = 40;
 
     /// The ratio between the two ends of the logarithmic time axis.
-    private static final double REACH = 1e4;
+    private static final double TIME_AXIS_RATIO = 1e4;
 
-    private static final List<String> TIMES = List.of("Median", "p99", "Max");
-    private static final List<String> NUMBERS = List.of("Min", "Median", "Max");
+    private static final List<String> DURATION_COLUMNS = List.of("Median", "p99", "Max");
+    private static final List<String> COUNT_COLUMNS = List.of("Min", "Median", "Max");
 
     /// The table row of one metric.
     ///
     /// @param texts the cells of the numeric columns
     /// @param seed the seed of a run with the maximum
-    /// @param counts the histogram bins, in ascending order of value
-    private record Row(String name, List<String> texts, long seed, long[] counts) {}
+    /// @param binCounts the histogram bins, in ascending order of value
+    private record Row(String name, List<String> texts, long seed, long[] binCounts) {}
 
     void write(Html html) {
-        if (summary.runs() < 2 || summary.isOneRun()) {
+        if (summary.runs() < 2 || summary.areRunsIdentical()) {
             return; // One run has no distribution.
         }
         var drawn = new ArrayList<Row>();
         var others = new ArrayList<Row>();
         var numbers = new ArrayList<Row>();
-        var axis = axis();
+        var axis = axisMaximum();
         summary.measurements()
                 .forEach((name, found) -> {
                     var spread = Optional.ofNullable(summary.spreads().get(name));
                     if (found instanceof Samples samples) {
                         spread.filter(it -> it.most() > 0)
-                                .map(it -> times(name, samples, it, axis))
+                                .map(it -> renderDurations(name, samples, it, axis))
                                 .ifPresent((isDrawn(name) ? drawn : others)::add);
                     } else {
-                        spread.filter(MetricDistribution::isVaried)
-                                .map(it -> numbers(name, it))
+                        spread.filter(MetricDistribution::variesBySeed)
+                                .map(it -> countRow(name, it))
                                 .ifPresent(numbers::add);
                     }
                 });
         if (drawn.size() + others.size() + numbers.size() == 0) {
             return;
         }
-        CampaignHtml.section("Distributions over " + Quantity.count(summary.runs(), "run"), html);
+        CampaignHtml.writeSectionHeading(
+                "Distributions over " + Quantity.count(summary.runs(), "run"), html);
         if (drawn.size() + others.size() > 0) {
             html.raw("<div class=\"card\">");
-            times(drawn, others, html);
+            renderDurations(drawn, others, html);
             html.element(
                     "p",
                     "Samples are pooled across runs. The histograms share one logarithmic axis, up"
@@ -72,24 +73,24 @@ record DistributionTables(SearchSummary summary) {
         }
         if (!numbers.isEmpty()) {
             html.raw("<div class=\"card\">");
-            table("Per run", NUMBERS, numbers, html);
+            writeTable("Per run", COUNT_COLUMNS, numbers, html);
             html.element("p", "Metrics with the same value in every run are omitted.");
             html.raw("</div>\n");
         }
-        CampaignHtml.meanings(
+        CampaignHtml.writeDefinitions(
                 Stream.of(drawn, others, numbers).flatMap(List::stream).map(Row::name).toList(),
                 html);
     }
 
-    private static void times(List<Row> drawn, List<Row> others, Html html) {
+    private static void renderDurations(List<Row> drawn, List<Row> others, Html html) {
         if (!drawn.isEmpty()) {
-            table("Duration", TIMES, drawn, html);
+            writeTable("Duration", DURATION_COLUMNS, drawn, html);
         }
         if (!others.isEmpty()) {
             html.raw("<details" + (drawn.isEmpty() ? " open" : "") + "><summary>");
             html.text(Quantity.count(others.size(), "more duration"));
             html.raw("</summary>");
-            table("Duration", TIMES, others, html);
+            writeTable("Duration", DURATION_COLUMNS, others, html);
             html.raw("</details>\n");
         }
     }
@@ -101,7 +102,7 @@ record DistributionTables(SearchSummary summary) {
     }
 
     /// The longest duration of any metric, which ends the shared axis.
-    private long axis() {
+    private long axisMaximum() {
         return summary.measurements().values().stream()
                 .filter(found -> found instanceof Samples samples && !samples.isEmpty())
                 .mapToLong(found -> ((Samples) found).percentile(100))
@@ -109,7 +110,8 @@ record DistributionTables(SearchSummary summary) {
                 .orElse(0);
     }
 
-    private static Row times(String name, Samples samples, MetricDistribution spread, long axis) {
+    private static Row renderDurations(
+            String name, Samples samples, MetricDistribution spread, long axis) {
         return new Row(
                 name,
                 List.of(
@@ -117,19 +119,21 @@ record DistributionTables(SearchSummary summary) {
                         Quantity.time(samples.percentile(99)),
                         Quantity.time(spread.most())),
                 spread.seed(),
-                bins(samples, value -> 1 + Math.log(value / (double) axis) / Math.log(REACH)));
+                bins(
+                        samples,
+                        value -> 1 + Math.log(value / (double) axis) / Math.log(TIME_AXIS_RATIO)));
     }
 
-    private static Row numbers(String name, MetricDistribution spread) {
+    private static Row countRow(String name, MetricDistribution spread) {
         var values = spread.values();
         long low = values.percentile(0);
         double width = spread.most() - low;
         return new Row(
                 name,
                 List.of(
-                        spread.text(low),
-                        spread.text(values.percentile(50)),
-                        spread.text(spread.most())),
+                        spread.format(low),
+                        spread.format(values.percentile(50)),
+                        spread.format(spread.most())),
                 spread.seed(),
                 bins(values, value -> (value - low) / width));
     }
@@ -145,17 +149,17 @@ record DistributionTables(SearchSummary summary) {
         return bins;
     }
 
-    private static void table(String what, List<String> columns, List<Row> rows, Html html) {
-        var table = html.table("numbers spreads", rows).text(what);
-        columns.forEach(table::numbers);
-        table.numbers("Seed of max").text("Distribution");
-        table.rows(row -> {
+    private static void writeTable(String what, List<String> columns, List<Row> rows, Html html) {
+        var table = html.table("numbers spreads", rows).textColumns(what);
+        columns.forEach(table::numberColumns);
+        table.numberColumns("Seed of max").textColumns("Distribution");
+        table.writeRows(row -> {
             html.write("<td><code>%s</code></td>", row.name());
             for (int i = 0; i < columns.size(); i++) {
-                html.number(columns.get(i), row.texts().get(i));
+                html.numberCell(columns.get(i), row.texts().get(i));
             }
-            html.number("Seed of max", Long.toString(row.seed()));
-            html.cell(() -> CampaignHtml.distribution(row.counts(), html));
+            html.numberCell("Seed of max", Long.toString(row.seed()));
+            html.cell(() -> CampaignHtml.distribution(row.binCounts(), html));
         });
         html.raw("\n");
     }

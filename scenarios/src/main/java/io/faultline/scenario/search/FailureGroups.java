@@ -28,10 +28,10 @@ import java.util.TreeSet;
 final class FailureGroups {
 
     private static final int MAX_GROUPS = 8;
-    private static final int NOMINATIONS = 5;
+    private static final int MAX_NOMINATIONS = 5;
 
     /// A suspect is nominated if it has this fraction of its run's highest score.
-    private static final double NEAR_BEST = 0.4;
+    private static final double MIN_RELATIVE_SCORE = 0.4;
 
     /// A group's line occurs in at most this fraction of the passing runs,
     private static final double MAX_FREQUENCY = 0.25;
@@ -44,10 +44,10 @@ final class FailureGroups {
     private static final double MIN_SUPPORT = 0.05;
 
     /// A coincidence is no evidence if it is expected this often in a search.
-    private static final double CHANCE = 0.5;
+    private static final double COINCIDENCE_THRESHOLD = 0.5;
 
     /// A run's log is compared with those of at most this many runs of a group.
-    private static final int SAMPLE = 20;
+    private static final int MAX_COMPARED_RUNS = 20;
 
     /// Failures with one likely cause.
     ///
@@ -63,12 +63,12 @@ final class FailureGroups {
     private record Ballot(
             Failure failure, Map<Integer, Double> votes, SortedSet<Integer> templates) {}
 
-    private final PassingRuns passing = new PassingRuns();
+    private final PassingRuns passingRuns = new PassingRuns();
     private final SortedMap<String, List<Failure>> failures = new TreeMap<>();
 
     void add(RunRecord run) {
         if (run.signature().isClean()) {
-            run.log().ifPresent(it -> passing.add(it.templates()));
+            run.log().ifPresent(it -> passingRuns.add(it.templates()));
         } else {
             var suspects = run.log().filter(_ -> run.isViolation()).map(LogProfile::suspects);
             failures.computeIfAbsent(run.signature().text(), _ -> new ArrayList<>())
@@ -76,24 +76,24 @@ final class FailureGroups {
         }
     }
 
-    PassingRuns passing() {
-        return passing;
+    PassingRuns passingRuns() {
+        return passingRuns;
     }
 
     /// The groups of each signature that has a common line, the largest first.
     SortedMap<String, List<Group>> groups() {
         var all = new TreeMap<String, List<Group>>();
-        failures.forEach((signature, runs) -> all.put(signature, divide(runs)));
+        failures.forEach((signature, runs) -> all.put(signature, splitIntoGroups(runs)));
         all.values().removeIf(groups -> groups.stream().allMatch(it -> it.line().isEmpty()));
         return all;
     }
 
-    private List<Group> divide(List<Failure> runs) {
+    private List<Group> splitIntoGroups(List<Failure> runs) {
         var left = new ArrayList<>(runs.stream().map(this::ballot).toList());
         left.sort(Comparator.comparingLong(it -> it.failure.run.seed()));
         var elected = new LinkedHashMap<Integer, List<Ballot>>();
         while (elected.size() < MAX_GROUPS - 1) {
-            var winner = winner(left, runs.size());
+            var winner = winningTemplate(left, runs.size());
             if (winner.isEmpty()) {
                 break;
             }
@@ -128,11 +128,11 @@ final class FailureGroups {
     }
 
     private Ballot ballot(Failure failure) {
-        var ranked = SuspectLine.ranked(failure.suspects, passing, NOMINATIONS);
+        var ranked = SuspectLine.ranked(failure.suspects, passingRuns, MAX_NOMINATIONS);
         var votes = new LinkedHashMap<Integer, Double>();
         for (var suspect : ranked) {
-            double vote = suspect.score(passing) / ranked.getFirst().score(passing);
-            if (vote >= NEAR_BEST) {
+            double vote = suspect.score(passingRuns) / ranked.getFirst().score(passingRuns);
+            if (vote >= MIN_RELATIVE_SCORE) {
                 votes.put(suspect.template(), vote);
             }
         }
@@ -141,7 +141,7 @@ final class FailureGroups {
         return new Ballot(failure, votes, templates);
     }
 
-    private Optional<Integer> winner(List<Ballot> ballots, int all) {
+    private Optional<Integer> winningTemplate(List<Ballot> ballots, int all) {
         var votes = new TreeMap<Integer, Double>();
         var voters = new HashMap<Integer, Integer>(); // looked up, never iterated
         for (var ballot : ballots) {
@@ -154,8 +154,10 @@ final class FailureGroups {
         // evidence.
         double fewestVoters =
                 Math.max(
-                        passing.novelty() + CHANCE,
-                        passing.novelty() * ballots.size() > CHANCE ? 2 : 1);
+                        passingRuns.expectedNewTemplates() + COINCIDENCE_THRESHOLD,
+                        passingRuns.expectedNewTemplates() * ballots.size() > COINCIDENCE_THRESHOLD
+                                ? 2
+                                : 1);
         return votes.keySet().stream()
                 .filter(template -> voters.get(template) >= fewestVoters)
                 .filter(template -> isEvidence(template, (double) voters.get(template) / all))
@@ -163,10 +165,10 @@ final class FailureGroups {
     }
 
     private boolean isEvidence(int template, double support) {
-        double frequency = passing.frequency(template);
+        double frequency = passingRuns.frequency(template);
         return frequency <= MAX_FREQUENCY
                 && support >= MIN_LIFT * frequency
-                && (support >= MIN_SUPPORT || passing.count(template) == 0);
+                && (support >= MIN_SUPPORT || passingRuns.runsWithTemplate(template) == 0);
     }
 
     /// The rarest line that all remaining runs have and most grouped runs lack, unless that many
@@ -179,11 +181,11 @@ final class FailureGroups {
         return candidates.stream()
                 .filter(it -> count(it, left) == left.size())
                 .filter(it -> 2 * count(it, elected) < elected.size())
-                .filter(it -> passing.frequency(it) <= MAX_FREQUENCY)
-                .min(Comparator.comparingDouble(passing::frequency))
+                .filter(it -> passingRuns.frequency(it) <= MAX_FREQUENCY)
+                .min(Comparator.comparingDouble(passingRuns::frequency))
                 .filter(it ->
-                        StrictMath.pow(passing.frequency(it), left.size()) * candidates.size()
-                                < CHANCE);
+                        StrictMath.pow(passingRuns.frequency(it), left.size()) * candidates.size()
+                                < COINCIDENCE_THRESHOLD);
     }
 
     private static long count(int template, List<Ballot> ballots) {
@@ -194,7 +196,7 @@ final class FailureGroups {
     private double similarity(Ballot ballot, List<Ballot> group) {
         return group.stream()
                 .filter(it -> it.failure.run.seed() != ballot.failure.run.seed())
-                .limit(SAMPLE)
+                .limit(MAX_COMPARED_RUNS)
                 .mapToDouble(it -> jaccardIndex(ballot.templates, it.templates))
                 .average()
                 .orElseThrow();
@@ -207,7 +209,7 @@ final class FailureGroups {
         double common = 0;
         double all = 0;
         for (int template : union) {
-            double rarity = -StrictMath.log(passing.frequency(template));
+            double rarity = -StrictMath.log(passingRuns.frequency(template));
             all += rarity;
             common += first.contains(template) && second.contains(template) ? rarity : 0;
         }
@@ -227,8 +229,8 @@ final class FailureGroups {
                         .map(it ->
                                 new CommonLine(
                                         it.line().text(),
-                                        passing.count(it.template()),
-                                        passing.runs()));
+                                        passingRuns.runsWithTemplate(it.template()),
+                                        passingRuns.runCount()));
         return new Group(
                 runs.stream().map(it -> it.run.seed()).toList(),
                 runs.stream().map(Failure::run).reduce(SearchSummary.Group::merge).orElseThrow(),

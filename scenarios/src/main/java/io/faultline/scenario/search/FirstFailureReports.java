@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
 /// with the lowest first seeds. Any run in that set already qualified when it finished.
 public final class FirstFailureReports {
 
-    static final String FOLDER = "failures";
+    static final String DIRECTORY = "failures";
 
-    private static final int MOST = 10;
-    private static final String SEED = "seed-";
+    private static final int MAX_REPORTS = 10;
+    private static final String SEED_PREFIX = "seed-";
     private static final String PAGE = "report.html";
 
     /// The files and directories that a failure may have.
-    private static final List<String> WRITTEN =
+    private static final List<String> OUTPUT_NAMES =
             List.of(
                     PAGE,
                     GuidedScenarios.NAME,
@@ -55,7 +55,8 @@ public final class FirstFailureReports {
 
     private final Path folder;
     private final Writer writer;
-    private final Map<String, Long> first = new HashMap<>(); // its order does not matter
+    private final Map<String, Long> firstSeedBySignature =
+            new HashMap<>(); // its order does not matter
 
     /// Writes a run into its directory.
     @FunctionalInterface
@@ -85,16 +86,16 @@ public final class FirstFailureReports {
     ///
     /// @param folder the search's output directory
     public static Path directory(Path folder, long seed) {
-        return folder.resolve(FOLDER).resolve(SEED + seed);
+        return folder.resolve(DIRECTORY).resolve(SEED_PREFIX + seed);
     }
 
     /// The path of a seed's report, relative to the search's output directory.
-    static String page(long seed) {
-        return FOLDER + "/" + SEED + seed + "/" + PAGE;
+    static String reportPath(long seed) {
+        return DIRECTORY + "/" + SEED_PREFIX + seed + "/" + PAGE;
     }
 
     /// Writes a run's report if the run may be among the first failures.
-    public void look(RunRecord record, Run run) {
+    public void writeIfFirstFailure(RunRecord record, Run run) {
         if (record.signature().isClean() || !isFirst(record)) {
             return;
         }
@@ -110,10 +111,13 @@ public final class FirstFailureReports {
         var signature = record.signature().text();
         long seed = record.seed();
         boolean isFirst =
-                seed < first.getOrDefault(signature, Long.MAX_VALUE)
-                        && first.values().stream().filter(other -> other < seed).count() < MOST;
+                seed < firstSeedBySignature.getOrDefault(signature, Long.MAX_VALUE)
+                        && firstSeedBySignature.values().stream()
+                                        .filter(other -> other < seed)
+                                        .count()
+                                < MAX_REPORTS;
         if (isFirst) {
-            first.put(signature, seed);
+            firstSeedBySignature.put(signature, seed);
         }
         return isFirst;
     }
@@ -123,7 +127,7 @@ public final class FirstFailureReports {
     /// @param from the directory of the source search
     /// @param to the directory of the merged search
     public static void copy(Path from, Path to) throws IOException {
-        for (var place : places(from)) {
+        for (var place : seedDirectories(from)) {
             var page = place.resolve(PAGE);
             if (Files.exists(page)) {
                 var copy = to.resolve(from.relativize(page));
@@ -135,11 +139,13 @@ public final class FirstFailureReports {
 
     /// Deletes the reports that are not in the final set. An interrupted search keeps all reports,
     /// because it may have announced a failure that it has not yet counted.
-    public void keep(SearchReport report) throws IOException {
+    public void retainReported(SearchReport report) throws IOException {
         if (report.ending() == Campaign.Ending.INTERRUPTED) {
             return;
         }
-        delete(folder, seeds(report).stream().map(seed -> SEED + seed).collect(Collectors.toSet()));
+        delete(
+                folder,
+                seeds(report).stream().map(seed -> SEED_PREFIX + seed).collect(Collectors.toSet()));
     }
 
     /// The seeds whose reports are kept.
@@ -147,7 +153,7 @@ public final class FirstFailureReports {
         return report.summary().groups().values().stream()
                 .map(SearchSummary.Group::seed)
                 .sorted()
-                .limit(MOST)
+                .limit(MAX_REPORTS)
                 .toList();
     }
 
@@ -157,23 +163,24 @@ public final class FirstFailureReports {
     }
 
     private static void delete(Path folder, Set<String> kept) throws IOException {
-        for (var place : places(folder)) {
+        for (var place : seedDirectories(folder)) {
             if (!kept.contains(place.getFileName().toString())) {
-                for (var name : WRITTEN) {
+                for (var name : OUTPUT_NAMES) {
                     CacheEntry.delete(place.resolve(name));
                 }
                 deleteIfEmpty(place);
             }
         }
-        if (Files.isDirectory(folder.resolve(FOLDER))) {
-            deleteIfEmpty(folder.resolve(FOLDER));
+        if (Files.isDirectory(folder.resolve(DIRECTORY))) {
+            deleteIfEmpty(folder.resolve(DIRECTORY));
         }
     }
 
-    private static Set<Path> places(Path folder) throws IOException {
+    private static Set<Path> seedDirectories(Path folder) throws IOException {
         var places = new TreeSet<Path>();
-        if (Files.isDirectory(folder.resolve(FOLDER))) {
-            try (var found = Files.newDirectoryStream(folder.resolve(FOLDER), SEED + "*")) {
+        if (Files.isDirectory(folder.resolve(DIRECTORY))) {
+            try (var found =
+                    Files.newDirectoryStream(folder.resolve(DIRECTORY), SEED_PREFIX + "*")) {
                 found.forEach(places::add);
             }
         }

@@ -21,7 +21,7 @@ record GroupedSummary(
         var groups = new TreeMap<>(summary.groups());
         var seeds = new TreeMap<>(search.seeds());
         var causes = new TreeMap<String, Cause>();
-        search.causes()
+        search.failureGroups()
                 .forEach((signature, parts) -> {
                     groups.remove(signature);
                     seeds.remove(signature);

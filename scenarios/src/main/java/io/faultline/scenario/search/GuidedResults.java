@@ -70,7 +70,7 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
     }
 
     /// The coverage after all runs, and how much of it the last quarter added.
-    String sentence(long runs) {
+    String describeCoverage(long runs) {
         long all = features(runs);
         if (all == 0) {
             return "none: no completed run had a log line, file operation or connection";

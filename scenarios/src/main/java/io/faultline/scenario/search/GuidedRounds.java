@@ -22,18 +22,18 @@ import java.util.SequencedMap;
 public final class GuidedRounds {
 
     /// The number of consecutive seeds that share a corpus.
-    public static final int BLOCK = 250;
+    public static final int SEEDS_PER_CORPUS = 250;
 
     /// Early rounds are small, since each run adds much feedback. Later ones can occupy more cores.
-    private static final int SMALLEST = 2;
+    private static final int MIN_ROUND_SIZE = 2;
 
-    private static final int GROWTH = 4;
+    private static final int ROUND_SIZE_DIVISOR = 4;
 
     private final Scenario scenario;
     private final Iterator<Long> seeds;
     private final SequencedMap<Long, GuidedPlan> round = new LinkedHashMap<>();
-    private GuidedPlanner guide;
-    private int planned = BLOCK;
+    private GuidedPlanner planner;
+    private int plannedRuns = SEEDS_PER_CORPUS;
 
     GuidedRounds(Scenario scenario, Seeds seeds) {
         this.scenario = scenario;
@@ -42,30 +42,33 @@ public final class GuidedRounds {
 
     /// The plans of the next round by seed; empty at the end of the search.
     SequencedMap<Long, GuidedPlan> next() {
-        if (planned == BLOCK) {
-            guide = new GuidedPlanner(scenario);
-            planned = 0;
+        if (plannedRuns == SEEDS_PER_CORPUS) {
+            planner = new GuidedPlanner(scenario);
+            plannedRuns = 0;
         }
         round.clear();
-        int size = Math.min(Math.max(SMALLEST, planned / GROWTH), BLOCK - planned);
+        int size =
+                Math.min(
+                        Math.max(MIN_ROUND_SIZE, plannedRuns / ROUND_SIZE_DIVISOR),
+                        SEEDS_PER_CORPUS - plannedRuns);
         while (round.size() < size && seeds.hasNext()) {
             long seed = seeds.next();
-            round.put(seed, guide.plan(seed));
+            round.put(seed, planner.plan(seed));
         }
-        planned += round.size();
+        plannedRuns += round.size();
         return Collections.unmodifiableSequencedMap(round);
     }
 
     /// Passes a run's feedback to the guide. Failing runs are not mutated, since most mutations
     /// would fail in the same way. Neither is a stored run whose plan differs from the current one,
     /// as happens after a timed-out run has been rerun.
-    void learn(RunRecord record) {
+    void recordFeedback(RunRecord record) {
         var plan = round.get(record.seed());
         var settings = record.guidance().map(Guidance::settings);
         boolean isVaried =
                 record.signature().isClean() && settings.equals(Optional.of(plan.settings()));
         record.guidance()
                 .flatMap(Guidance::feedback)
-                .ifPresent(it -> guide.learn(Optional.of(plan).filter(_ -> isVaried), it));
+                .ifPresent(it -> planner.addToCorpus(Optional.of(plan).filter(_ -> isVaried), it));
     }
 }

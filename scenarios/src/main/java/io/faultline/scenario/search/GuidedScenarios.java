@@ -30,19 +30,19 @@ public final class GuidedScenarios {
 
     static final String NAME = "scenario.yaml";
 
-    private final ParsedScenario searched;
+    private final ParsedScenario baseScenario;
     private final Path directory;
     private InputCopies inputs;
 
-    /// @param searched the scenario of the search
+    /// @param baseScenario the scenario of the search
     /// @param directory the search's output directory
-    public GuidedScenarios(ParsedScenario searched, Path directory) {
-        this.searched = searched;
+    public GuidedScenarios(ParsedScenario baseScenario, Path directory) {
+        this.baseScenario = baseScenario;
         this.directory = directory;
     }
 
-    public ParsedScenario searched() {
-        return searched;
+    public ParsedScenario baseScenario() {
+        return baseScenario;
     }
 
     public Path directory() {
@@ -51,7 +51,7 @@ public final class GuidedScenarios {
 
     /// The file of a seed, relative to the directory of the search.
     public static String file(long seed) {
-        return Path.of(FirstFailureReports.page(seed))
+        return Path.of(FirstFailureReports.reportPath(seed))
                 .resolveSibling(NAME)
                 .toString()
                 .replace('\\', '/');
@@ -82,11 +82,11 @@ public final class GuidedScenarios {
     public synchronized void write(Optional<? extends Map<String, String>> settings, Path place)
             throws IOException {
         if (inputs == null) {
-            inputs = new InputCopies(paths(searched.scenario()));
+            inputs = new InputCopies(paths(baseScenario.scenario()));
         }
         inputs.writeTo(Files.createDirectories(place));
         if (settings.isPresent()) {
-            write(searched.withSettings(settings.get()), place);
+            write(baseScenario.withSettings(settings.get()), place);
         }
     }
 
@@ -117,23 +117,23 @@ public final class GuidedScenarios {
     private void write(ParsedScenario run, Path place) throws IOException {
         var file = place.resolve(NAME);
         var omitted =
-                inputs.omitted().stream()
+                inputs.omittedInputs().stream()
                         .map(it -> YamlWriter.comment("Too large to copy to inputs/: " + it))
                         .collect(Collectors.joining());
         var text =
-                ScenarioPathRewriter.outOf(
+                ScenarioPathRewriter.toAbsolute(
                         run.folder().orElse(Path.of("")), YamlWriter.write(run.tree()));
-        WholeFile.write(file, omitted + ScenarioPathRewriter.into(place, text));
-        if (!means(file, run.scenario())) {
+        WholeFile.write(file, omitted + ScenarioPathRewriter.toRelative(place, text));
+        if (!parsesTo(file, run.scenario())) {
             WholeFile.write(
                     file,
                     omitted
-                            + ScenarioPathRewriter.into(
+                            + ScenarioPathRewriter.toRelative(
                                     place, ScenarioWriter.write(run.scenario())));
         }
     }
 
-    private static boolean means(Path file, Scenario scenario) {
+    private static boolean parsesTo(Path file, Scenario scenario) {
         try {
             return ScenarioWriter.write(
                             new ScenarioParser().read(Source.of(file), Map.of()).build().scenario())

@@ -22,7 +22,7 @@ import java.util.Optional;
 record MetricDistribution(ValueUnit scale, Samples values, long most, long seed) {
 
     /// The fixed-point factor: fractions and plain numbers are stored in millionths.
-    private static final double PARTS = 1e6;
+    private static final double FIXED_POINT_SCALE = 1e6;
 
     /// The distribution of a single run; empty if the run measured nothing.
     static Optional<MetricDistribution> of(long seed, Measurement found) {
@@ -32,11 +32,11 @@ record MetricDistribution(ValueUnit scale, Samples values, long most, long seed)
         long value =
                 switch (found) {
                     case Samples samples -> samples.percentile(100);
-                    case Tally(long count) -> Math.round(PARTS * count);
-                    case Most(long number) -> Math.round(PARTS * number);
-                    case Ratio(long hits, long of) -> Math.round(PARTS * hits / of);
+                    case Tally(long count) -> Math.round(FIXED_POINT_SCALE * count);
+                    case Most(long number) -> Math.round(FIXED_POINT_SCALE * number);
+                    case Ratio(long hits, long of) -> Math.round(FIXED_POINT_SCALE * hits / of);
                     case Frequency(long count, long micros) ->
-                            Math.round(PARTS * 1e6 * count / micros);
+                            Math.round(FIXED_POINT_SCALE * 1e6 * count / micros);
                 };
         return Optional.of(new MetricDistribution(scale(found), Samples.of(value), value, seed));
     }
@@ -64,12 +64,12 @@ record MetricDistribution(ValueUnit scale, Samples values, long most, long seed)
     }
 
     /// Whether the seed makes a difference.
-    boolean isVaried() {
+    boolean variesBySeed() {
         return values.percentile(0) < most;
     }
 
     /// Formats a value for display.
-    String text(long value) {
-        return scale.text(scale == ValueUnit.TIME ? value : value / PARTS);
+    String format(long value) {
+        return scale.format(scale == ValueUnit.TIME ? value : value / FIXED_POINT_SCALE);
     }
 }

@@ -33,20 +33,20 @@ import java.util.stream.StreamSupport;
 public final class Search implements Planner {
 
     /// The number of runs whose measurements are merged at once.
-    private static final int BATCH = 256;
+    private static final int MERGE_BATCH_SIZE = 256;
 
     private final Plan plan;
-    private final String text;
+    private final String scenarioText;
     private boolean isPlanned;
     private SearchSummary summary = SearchSummary.EMPTY;
-    private final List<SearchSummary> unmerged = new ArrayList<>();
-    private final List<SearchDiscovery> news = new ArrayList<>();
+    private final List<SearchSummary> unmergedSummaries = new ArrayList<>();
+    private final List<SearchDiscovery> discoveries = new ArrayList<>();
     private final Map<String, List<Long>> seeds = new HashMap<>();
     private final Optional<BaselineFailure> baseline;
     private final Optional<GuidedRounds> rounds;
-    private final GuidedResults.Collector guided = new GuidedResults.Collector();
-    private final FailureGroups causes = new FailureGroups();
-    private long withoutNews;
+    private final GuidedResults.Collector guidedResults = new GuidedResults.Collector();
+    private final FailureGroups failureGroups = new FailureGroups();
+    private long runsWithoutDiscovery;
 
     /// The parameters of a search.
     ///
@@ -85,7 +85,7 @@ public final class Search implements Planner {
     public Search(Plan plan, Optional<BaselineFailure> baseline) {
         this.plan = plan;
         this.baseline = baseline;
-        this.text = ScenarioWriter.write(plan.scenario());
+        this.scenarioText = ScenarioWriter.write(plan.scenario());
         this.rounds =
                 Optional.of(plan)
                         .filter(Plan::isGuided)
@@ -107,7 +107,7 @@ public final class Search implements Planner {
     /// @param version the Faultline version
     /// @param howFar a description of the progress
     /// @param folder the search's output directory
-    public String page(String version, String howFar, Path folder) {
+    public String interimReportHtml(String version, String howFar, Path folder) {
         SearchReport found;
         synchronized (this) {
             found = new SearchReport(this, Ending.INTERRUPTED, version);
@@ -116,8 +116,8 @@ public final class Search implements Planner {
     }
 
     /// The new findings, in the order in which runs are counted.
-    public synchronized List<SearchDiscovery> news() {
-        return List.copyOf(news);
+    public synchronized List<SearchDiscovery> discoveries() {
+        return List.copyOf(discoveries);
     }
 
     /// The seeds of the runs that are not clean, by signature.
@@ -128,22 +128,22 @@ public final class Search implements Planner {
     }
 
     /// Whether the programs cannot be tested even without faults, so that no seed is run.
-    boolean isPointless() {
+    boolean isUntestable() {
         return baseline.filter(it -> !it.isViolation()).isPresent();
     }
 
-    synchronized Optional<GuidedResults> guided() {
-        return rounds.map(_ -> guided.results());
+    synchronized Optional<GuidedResults> guidedResults() {
+        return rounds.map(_ -> guidedResults.results());
     }
 
     /// The log records of the passing runs so far.
     public PassingRuns passingRuns() {
-        return causes.passing();
+        return failureGroups.passingRuns();
     }
 
     /// The groups into which the logs divide the failures of some signatures.
-    synchronized SortedMap<String, List<FailureGroups.Group>> causes() {
-        return causes.groups();
+    synchronized SortedMap<String, List<FailureGroups.Group>> failureGroups() {
+        return failureGroups.groups();
     }
 
     Optional<BaselineFailure> baseline() {
@@ -156,13 +156,13 @@ public final class Search implements Planner {
     }
 
     /// The number of distinct signatures among the runs that are not clean.
-    public synchronized int signatures() {
+    public synchronized int signatureCount() {
         return summary.groups().size();
     }
 
     @Override
-    public Iterable<Task> next() {
-        if (isPlanned || isPointless()) {
+    public Iterable<Task> nextRound() {
+        if (isPlanned || isUntestable()) {
             return List.of();
         }
         if (rounds.isPresent()) {
@@ -173,7 +173,7 @@ public final class Search implements Planner {
         isPlanned = true;
         return () ->
                 StreamSupport.stream(plan.seeds().spliterator(), false)
-                        .map(seed -> task(seed, text, Optional.empty()))
+                        .map(seed -> task(seed, scenarioText, Optional.empty()))
                         .iterator();
     }
 
@@ -198,17 +198,17 @@ public final class Search implements Planner {
     }
 
     @Override
-    public synchronized Optional<Ending> learn(Supplier<RunRecord> run) {
+    public synchronized Optional<Ending> onResult(Supplier<RunRecord> run) {
         var record = run.get();
         var brought = SearchDiscovery.of(record, summary);
-        rounds.ifPresent(it -> it.learn(record));
+        rounds.ifPresent(it -> it.recordFeedback(record));
         if (plan.scenario().system().isBlackBox()) {
-            causes.add(record);
+            failureGroups.add(record);
         }
-        boolean coversMore = guided.add(record, summary);
-        withoutNews = brought.isNothing() && !coversMore ? withoutNews + 1 : 0;
-        if (!brought.isNothing()) {
-            news.add(brought);
+        boolean coversMore = guidedResults.add(record, summary);
+        runsWithoutDiscovery = brought.isEmpty() && !coversMore ? runsWithoutDiscovery + 1 : 0;
+        if (!brought.isEmpty()) {
+            discoveries.add(brought);
         }
         if (!record.signature().isClean()) {
             seeds.computeIfAbsent(record.signature().text(), _ -> new ArrayList<>())
@@ -216,14 +216,14 @@ public final class Search implements Planner {
         }
         var one = SearchSummary.of(record);
         summary = summary.merge(one.withoutMeasurements());
-        unmerged.add(one);
-        if (unmerged.size() == BATCH) {
+        unmergedSummaries.add(one);
+        if (unmergedSummaries.size() == MERGE_BATCH_SIZE) {
             mergeMeasurements();
         }
         if (plan.failures().isPresent() && summary.failures() >= plan.failures().getAsLong()) {
             return Optional.of(Ending.FAILURES);
         }
-        return plan.stable().isPresent() && withoutNews >= plan.stable().getAsLong()
+        return plan.stable().isPresent() && runsWithoutDiscovery >= plan.stable().getAsLong()
                 ? Optional.of(Ending.STABLE)
                 : Optional.empty();
     }
@@ -231,7 +231,7 @@ public final class Search implements Planner {
     /// Merges the measurements of the latest runs. Batched, because each merge costs time
     /// proportional to all measurements so far.
     private void mergeMeasurements() {
-        summary = summary.withMeasurementsOf(unmerged);
-        unmerged.clear();
+        summary = summary.withMeasurementsOf(unmergedSummaries);
+        unmergedSummaries.clear();
     }
 }

@@ -32,7 +32,7 @@ public record SearchDiscovery(long runs, long seed, String signature, List<Strin
                 run.coverage().newTo(before.coverage()));
     }
 
-    boolean isNothing() {
+    boolean isEmpty() {
         return signature.isEmpty() && meetings.isEmpty();
     }
 }

@@ -30,38 +30,40 @@ import java.util.TreeSet;
 ///
 /// @param report the results of the search
 /// @param folder the search's output directory, if known; used to link to the timelines of failures
-/// @param howFar a description of the progress, if the search is still running
-public record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> howFar) {
+/// @param progress a description of the progress, if the search is still running
+public record SearchPage(SearchReport report, Optional<Path> folder, Optional<String> progress) {
 
     public static final String NAME = "summary.html";
 
-    private static final int MOST_GROUPS = 50;
-    private static final int MOST_NEWS = 200;
+    private static final int MAX_GROUPS = 50;
+    private static final int MAX_DISCOVERIES = 200;
 
     public String html() {
         var headline = report.headline();
         return CampaignHtml.page(
-                capital(headline.word()) + ": " + headline.rest(), howFar, this::fill);
+                capitalise(headline.status()) + ": " + headline.details(),
+                progress,
+                this::writeBody);
     }
 
-    private void fill(Html html) {
-        howFar.ifPresentOrElse(
+    private void writeBody(Html html) {
+        progress.ifPresentOrElse(
                 words ->
-                        Banner.unfinished("search", report.plan().scenario().name(), words)
+                        Banner.inProgress("search", report.plan().scenario().name(), words)
                                 .write(counts(), html),
-                () -> banner(html));
+                () -> writeBanner(html));
         report.summary()
                 .impact()
                 .table(report.summary().runs())
                 .ifPresent(table -> table.write(html));
-        if (howFar.isEmpty()) {
-            facts(html);
+        if (progress.isEmpty()) {
+            writeFacts(html);
         }
-        report.baseline().ifPresent(it -> baseline(it, html));
-        groups(html);
-        assertions(html);
-        unexercised(html);
-        found(html);
+        report.baseline().ifPresent(it -> writeBaseline(it, html));
+        writeGroups(html);
+        writeAssertions(html);
+        writeUnexercised(html);
+        writeOtherFindings(html);
         new DistributionTables(report.summary()).write(html);
         AttemptHistogram.writeAll(
                 report.summary().measurements(),
@@ -69,12 +71,12 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                 html);
         report.guided()
                 .ifPresentOrElse(
-                        it -> features(it, html),
+                        it -> writeFeatures(it, html),
                         () -> {
-                            coverage(html);
-                            growth(html);
+                            writeCoverage(html);
+                            writeGrowth(html);
                         });
-        if (howFar.isEmpty()) {
+        if (progress.isEmpty()) {
             html.raw("<p class=\"note\">In this directory, <code>summary.json</code> contains ");
             html.raw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
         }
@@ -89,7 +91,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         return counts;
     }
 
-    private void banner(Html html) {
+    private void writeBanner(Html html) {
         var headline = report.headline();
         boolean isOver = report.ending() != Campaign.Ending.INTERRUPTED;
         boolean isClean = report.exitCode() == 0 && isOver;
@@ -98,14 +100,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         hasFailures ? "violated" : isClean ? "held" : "inconclusive",
                         hasFailures ? '✗' : isClean ? '✓' : '?',
                         "search",
-                        capital(headline.word()),
-                        headline.rest(),
-                        meaning())
+                        capitalise(headline.status()),
+                        headline.details(),
+                        interpretation())
                 .write(counts(), html);
     }
 
     /// A sentence that interprets the counts, and warns if the search proves nothing.
-    private String meaning() {
+    private String interpretation() {
         var summary = report.summary();
         long runs = summary.runs();
         if (summary.failures() == 0 && report.hasFailures()) {
@@ -137,16 +139,16 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                 "No run failed: fewer than %s of all seeds fail, at 95 %% confidence."
                                         .formatted(share.percent().getLast()))
                         .orElse(
-                                summary.isOneRun()
+                                summary.areRunsIdentical()
                                         ? "No run failed, but all seeds produced the same run."
                                         : "No run failed.");
     }
 
-    private void facts(Html html) {
+    private void writeFacts(Html html) {
         var summary = report.summary();
         var facts = new LinkedHashMap<String, String>();
-        facts.put("Seeds", report.seeds());
-        facts.put("Failure rate", capital(report.probability()));
+        facts.put("Seeds", report.describeSeeds());
+        facts.put("Failure rate", capitalise(report.describeFailureProbability()));
         long different = summary.runs(RunRecord.NOT_REPEATABLE);
         facts.put(
                 "Determinism",
@@ -157,30 +159,30 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                         Quantity.count(summary.runs(), "run"))
                         : Quantity.count(different, "run") + " diverged when rerun");
         facts.put("Version", report.version());
-        CampaignHtml.facts(facts, html);
+        CampaignHtml.writeFacts(facts, html);
     }
 
-    private void groups(Html html) {
+    private void writeGroups(Html html) {
         var groups = report.groups();
-        CampaignHtml.section("Failures", html);
+        CampaignHtml.writeSectionHeading("Failures", html);
         if (groups.isEmpty()) {
             html.raw("<div class=\"card\">");
             html.element("p", report.summary().runs() == 0 ? "Nothing was run." : "None.");
             html.raw("</div>\n");
         }
-        groups.stream().limit(MOST_GROUPS).forEach(group -> group(group, html));
-        if (groups.size() > MOST_GROUPS) {
+        groups.stream().limit(MAX_GROUPS).forEach(group -> writeGroup(group, html));
+        if (groups.size() > MAX_GROUPS) {
             html.element(
                     "p",
                     "… and "
-                            + Quantity.count(groups.size() - MOST_GROUPS)
+                            + Quantity.count(groups.size() - MAX_GROUPS)
                             + " more; see summary.json.");
         }
     }
 
-    private void unexercised(Html html) {
+    private void writeUnexercised(Html html) {
         if (!report.unexercisedKinds().isEmpty()) {
-            CampaignHtml.section("Faults that no seed exercised", html);
+            CampaignHtml.writeSectionHeading("Faults that no seed exercised", html);
             html.write(
                     "<div class=\"card\"><p>%s. These took effect in no run; search more seeds, or"
                             + " name them in <code>swarm.kinds</code>.</p></div>\n",
@@ -188,22 +190,26 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         }
     }
 
-    private void assertions(Html html) {
+    private void writeAssertions(Html html) {
         var runs = report.summary().assertions().runs();
         if (runs.isEmpty()) {
             return;
         }
-        CampaignHtml.section("Assertions", html);
+        CampaignHtml.writeSectionHeading("Assertions", html);
         html.raw(
                 "<div class=\"card\"><p>At least one run must satisfy each assertion, or the search"
                         + " is");
         html.raw(" inconclusive.</p>");
-        var table = html.table("", runs.keySet()).focusable().numbers("Runs").text("Assertion");
-        table.body(
+        var table =
+                html.table("", runs.keySet())
+                        .focusable()
+                        .numberColumns("Runs")
+                        .textColumns("Assertion");
+        table.writeBody(
                 "",
                 name -> {
                     html.raw("<tr>");
-                    html.number(
+                    html.numberCell(
                             "Runs", runs.get(name) == 0 ? "none" : Quantity.count(runs.get(name)));
                     html.write("<td><code>%s</code></td></tr>", name);
                 });
@@ -211,21 +217,21 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     /// Writes the findings that did not fail a run.
-    private void found(Html html) {
+    private void writeOtherFindings(Html html) {
         if (report.summary().found().isEmpty()) {
             return;
         }
-        CampaignHtml.section("Other findings", html);
+        CampaignHtml.writeSectionHeading("Other findings", html);
         html.raw("<div class=\"card\">");
-        var table = html.table("", report.found()).focusable().numbers("Runs");
-        table.text("Finding", "First occurrence");
-        table.body(
+        var table = html.table("", report.unexpectedFindings()).focusable().numberColumns("Runs");
+        table.textColumns("Finding", "First occurrence");
+        table.writeBody(
                 "",
                 seen -> {
                     var first = seen.getValue();
-                    var sentence = Html.stopped(Quantity.inMilliseconds(first.sentence()));
+                    var sentence = Html.withFullStop(Quantity.inMilliseconds(first.sentence()));
                     html.raw("<tr>");
-                    html.number("Runs", Quantity.count(first.count()));
+                    html.numberCell("Runs", Quantity.count(first.count()));
                     html.write("<td><code>%s</code></td>", seen.getKey());
                     html.write("<td>Seed %s: %s</td></tr>\n", first.seed(), sentence);
                 });
@@ -235,15 +241,15 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         + " them.</p></div>\n");
     }
 
-    private static void baseline(BaselineFailure baseline, Html html) {
+    private static void writeBaseline(BaselineFailure baseline, Html html) {
         html.raw("<div class=\"card\"><h3>Fails without faults</h3>\n<p>");
         html.text(Quantity.inMilliseconds(baseline.finding()));
         html.raw("</p>\n<p>To reproduce it, run ");
-        html.element("code", BaselineFailure.FILE);
+        html.element("code", BaselineFailure.SCENARIO_FILE);
         html.raw(" in this directory.</p></div>\n");
     }
 
-    private void group(Map.Entry<String, SearchSummary.Group> entry, Html html) {
+    private void writeGroup(Map.Entry<String, SearchSummary.Group> entry, Html html) {
         var group = entry.getValue();
         boolean isOpen = group.exitCode() == 2;
         html.raw("<div class=\"card\"><h3><span class=\"badge ");
@@ -265,7 +271,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                 .ifPresent(line ->
                         html.write(
                                 "<p>Their common log line is %s:</p>\n<pre>%s</pre>\n",
-                                line.rarity(), line.text()));
+                                line.describeRarity(), line.text()));
         if (group.count() > 1) {
             html.raw("<p>Seeds: ");
             html.text(report.seedList(entry.getKey()).replace(",", ", "));
@@ -283,46 +289,46 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             }
             html.raw("</ul></details>\n");
         }
-        var page = FirstFailureReports.page(group.seed());
+        var page = FirstFailureReports.reportPath(group.seed());
         if (folder.filter(it -> Files.exists(it.resolve(page))).isPresent()) {
             html.raw("<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
         }
-        var run = report.replay(group.seed());
-        boolean hasFile = report.guided().isPresent() && howFar.isEmpty();
+        var run = report.replayCommand(group.seed());
+        boolean hasFile = report.guided().isPresent() && progress.isEmpty();
         if (hasFile) {
             var file = GuidedScenarios.file(group.seed());
             html.raw(
                     "<p>To reproduce or shrink it, pass <a href=\"" + file + "\">" + file + "</a>");
             html.raw(" to <code>faultline run</code> or <code>faultline shrink</code>.</p>\n");
         } else {
-            CampaignHtml.command("Reproduce", run, html);
+            CampaignHtml.writeCommand("Reproduce", run, html);
         }
         var shrunk = report.shrunk().get(entry.getKey());
         if (shrunk != null) {
             html.raw("<p>The smallest scenario with the same failure needs ");
             html.text(shrunk.line());
             html.raw(": <a href=\"");
-            html.raw(SearchReport.folder(group.seed()) + "/" + ShrinkPage.NAME);
+            html.raw(SearchReport.shrunkDirectory(group.seed()) + "/" + ShrinkPage.NAME);
             html.raw("\">see what was removed</a>.</p>\n");
-            CampaignHtml.text("Smallest scenario", shrunk.yaml(), html);
+            CampaignHtml.writeCopyableText("Smallest scenario", shrunk.yaml(), html);
         } else if (!hasFile && report.firstFailures().containsKey(entry.getKey())) {
-            CampaignHtml.command("Shrink", instead(run, "shrink"), html);
+            CampaignHtml.writeCommand("Shrink", replaceCommand(run, "shrink"), html);
         }
         html.raw("</div>\n");
     }
 
     /// Rewrites a `run` command line to use another command.
-    private static String instead(String run, String command) {
+    private static String replaceCommand(String run, String command) {
         return run.replaceFirst("^(\\S+) run ", "$1 " + command + " ");
     }
 
-    private void features(GuidedResults guided, Html html) {
+    private void writeFeatures(GuidedResults guided, Html html) {
         long runs = report.summary().runs();
         var features = new TreeMap<Long, Long>();
         guided.growth().forEach(step -> features.put(step.runs(), step.features()));
-        CampaignHtml.section("Coverage by number of runs", html);
+        CampaignHtml.writeSectionHeading("Coverage by number of runs", html);
         html.raw("<figure class=\"card\"><figcaption>");
-        html.element("p", capital(guided.sentence(runs)) + ".");
+        html.element("p", capitalise(guided.describeCoverage(runs)) + ".");
         html.raw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
         html.raw(new CoverageCurve(features, runs).svg() + "</div>");
         html.raw(
@@ -331,12 +337,12 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         html.raw(" reach new behaviour.</p></figure>\n");
     }
 
-    private void coverage(Html html) {
+    private void writeCoverage(Html html) {
         var coverage = report.summary().coverage();
-        var never = report.neverHitTogether();
+        var never = report.uncoveredPhasesByFault();
         var kinds = new TreeSet<>(coverage.runs().keySet());
         kinds.addAll(never.keySet());
-        CampaignHtml.section("Fault coverage by recovery phase", html);
+        CampaignHtml.writeSectionHeading("Fault coverage by recovery phase", html);
         html.raw("<div class=\"card\">");
         if (kinds.isEmpty()) {
             html.raw("<p>No faults were planned, so none overlapped a recovery.</p></div>\n");
@@ -347,22 +353,22 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         + " kind of fault ");
         html.raw("was active during a recovery phase. A pair marked <b>never</b> was not ");
         html.raw("tested.</p>\n");
-        var table = html.matrix(kinds).corner().columns(Coverage.phases());
-        table.rows(kind -> {
+        var table = html.matrix(kinds).cornerCell().columns(Coverage.phases());
+        table.writeRows(kind -> {
             html.rowHeading(kind);
             for (var phase : Coverage.phases()) {
                 long runs =
                         coverage.runs().getOrDefault(kind, new TreeMap<>()).getOrDefault(phase, 0L);
                 double share = (double) runs / Math.max(1, report.summary().runs());
-                var shade = runs == 0 ? "no" : CampaignHtml.shade(share);
+                var shade = runs == 0 ? "no" : CampaignHtml.shadeClass(share);
                 html.cell(shade, runs == 0 ? "never" : Quantity.count(runs));
             }
         });
         html.raw("</div>\n");
     }
 
-    private void growth(Html html) {
-        CampaignHtml.section("New findings by seed", html);
+    private void writeGrowth(Html html) {
+        CampaignHtml.writeSectionHeading("New findings by seed", html);
         html.raw("<div class=\"card\">");
         html.element("p", outlook());
         var news = report.news();
@@ -370,43 +376,44 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.raw("</div>\n");
             return;
         }
-        long ways = ways(Long.MAX_VALUE);
-        long meetings = meetings(Long.MAX_VALUE);
+        long ways = signatureCount(Long.MAX_VALUE);
+        long meetings = overlapCount(Long.MAX_VALUE);
         long known = -1;
         var shown = new ArrayList<Long>();
         for (long runs : milestones(report.summary().runs())) {
-            if (ways(runs) + meetings(runs) != known || runs >= report.summary().runs()) {
+            if (signatureCount(runs) + overlapCount(runs) != known
+                    || runs >= report.summary().runs()) {
                 shown.add(runs); // It has a new finding, or is the last row.
             }
-            known = ways(runs) + meetings(runs);
+            known = signatureCount(runs) + overlapCount(runs);
         }
-        var table = html.table("numbers growth", shown).numbers("Seeds", "Distinct failures");
-        table.text("").numbers("Fault–phase pairs").text("");
-        table.rows(runs -> {
-            html.number("Seeds", Quantity.count(runs));
-            grown("Distinct failures", ways(runs), ways, html);
-            grown("Fault–phase pairs", meetings(runs), meetings, html);
+        var table = html.table("numbers growth", shown).numberColumns("Seeds", "Distinct failures");
+        table.textColumns("").numberColumns("Fault–phase pairs").textColumns("");
+        table.writeRows(runs -> {
+            html.numberCell("Seeds", Quantity.count(runs));
+            writeGrowthCells("Distinct failures", signatureCount(runs), ways, html);
+            writeGrowthCells("Fault–phase pairs", overlapCount(runs), meetings, html);
         });
         html.raw("\n<details><summary>All new findings</summary>");
-        var first = news.subList(0, Math.min(MOST_NEWS, news.size()));
-        var findings = html.table("numbers", first).numbers("Seed").text("New");
-        findings.rows(one -> {
-            html.number("Seed", Long.toString(one.seed()));
+        var first = news.subList(0, Math.min(MAX_DISCOVERIES, news.size()));
+        var findings = html.table("numbers", first).numberColumns("Seed").textColumns("New");
+        findings.writeRows(one -> {
+            html.numberCell("Seed", Long.toString(one.seed()));
             var all = new ArrayList<>(one.meetings());
             if (!one.signature().isEmpty()) {
                 all.addFirst(one.signature());
             }
             html.element("td", String.join("; ", all));
         });
-        if (news.size() > MOST_NEWS) {
-            html.element("p", "… and " + Quantity.count(news.size() - MOST_NEWS) + " more.");
+        if (news.size() > MAX_DISCOVERIES) {
+            html.element("p", "… and " + Quantity.count(news.size() - MAX_DISCOVERIES) + " more.");
         }
         html.raw("</details></div>\n");
     }
 
-    private static void grown(String column, long number, long all, Html html) {
-        html.number(column, Quantity.count(number));
-        html.cell(() -> CampaignHtml.bar(all == 0 ? 0 : (double) number / all, html));
+    private static void writeGrowthCells(String column, long number, long all, Html html) {
+        html.numberCell(column, Quantity.count(number));
+        html.cell(() -> CampaignHtml.writeBar(all == 0 ? 0 : (double) number / all, html));
     }
 
     private String outlook() {
@@ -422,16 +429,16 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                 : last + ". " + Quantity.count(since, "seed") + " after it found nothing new.";
     }
 
-    private long ways(long runs) {
-        return news(runs).stream().filter(one -> !one.signature().isEmpty()).count();
+    private long signatureCount(long runs) {
+        return discoveries(runs).stream().filter(one -> !one.signature().isEmpty()).count();
     }
 
-    private long meetings(long runs) {
-        return news(runs).stream().mapToLong(one -> one.meetings().size()).sum();
+    private long overlapCount(long runs) {
+        return discoveries(runs).stream().mapToLong(one -> one.meetings().size()).sum();
     }
 
     /// The new findings within the given number of runs.
-    private List<SearchDiscovery> news(long runs) {
+    private List<SearchDiscovery> discoveries(long runs) {
         return report.news().stream().takeWhile(one -> one.runs() <= runs).toList();
     }
 
@@ -449,7 +456,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         return milestones;
     }
 
-    private static String capital(String text) {
+    private static String capitalise(String text) {
         var lower =
                 text.equals(text.toUpperCase(Locale.ROOT)) ? text.toLowerCase(Locale.ROOT) : text;
         return lower.substring(0, 1).toUpperCase(Locale.ROOT) + lower.substring(1);

@@ -66,19 +66,19 @@ public record SearchReport(
     /// Incremented when a change to the JSON could break a reader.
     public static final int SCHEMA_VERSION = 1;
 
-    static final String SHRUNK = "shrunk";
+    static final String SHRUNK_DIRECTORY = "shrunk";
 
-    private static final int BROKEN_OFF = 100;
-    private static final int MOST_FAULTS = 8;
-    private static final int MOST_RANGES = 20;
+    private static final int MAX_FINDING_LENGTH = 100;
+    private static final int MAX_FAULTS_SHOWN = 8;
+    private static final int MAX_SEED_RANGES = 20;
 
     /// The message for a search in which the seed makes no difference.
-    private static final String ONE_RUN =
+    private static final String IDENTICAL_RUNS_MESSAGE =
             "all seeds produced an identical run, so they count as one: nothing in the scenario is"
                     + " random; add randomness with topology.startJitter=0ms..500ms";
 
     /// A single seed above this is not suspected of being a mistaken seed count.
-    private static final long MOST_MEANT = 1_000_000_000;
+    private static final long MAX_PLAUSIBLE_SEED_COUNT = 1_000_000_000;
 
     /// A group of failures. If a signature has several, their names are numbered.
     ///
@@ -102,13 +102,13 @@ public record SearchReport(
         this(
                 search.plan(),
                 grouping.summary(),
-                search.news(),
-                search.isPointless() ? Campaign.Ending.BASELINE : ending,
+                search.discoveries(),
+                search.isUntestable() ? Campaign.Ending.BASELINE : ending,
                 version,
                 new TreeMap<>(),
                 grouping.seeds(),
                 search.baseline(),
-                search.guided(),
+                search.guidedResults(),
                 grouping.causes());
     }
 
@@ -138,10 +138,11 @@ public record SearchReport(
     /// The seeds of a signature in `--seeds` syntax, truncated if there are many.
     String seedList(String signature) {
         var all = failingSeeds.get(signature);
-        if (all.ranges().size() <= MOST_RANGES) {
+        if (all.ranges().size() <= MAX_SEED_RANGES) {
             return all.toString();
         }
-        return new Seeds(all.ranges().subList(0, MOST_RANGES), 1, 1) + " … (all in summary.json)";
+        return new Seeds(all.ranges().subList(0, MAX_SEED_RANGES), 1, 1)
+                + " … (all in summary.json)";
     }
 
     /// The seed of the first failure of each signature, most severe first. Omits runs that cannot
@@ -157,8 +158,8 @@ public record SearchReport(
     }
 
     /// The directory of a seed's shrunk failure, relative to the search's directory.
-    static String folder(long seed) {
-        return SHRUNK + "/seed-" + seed;
+    static String shrunkDirectory(long seed) {
+        return SHRUNK_DIRECTORY + "/seed-" + seed;
     }
 
     /// The 95 % confidence interval for the fraction of seeds that fail. Empty if the sample is
@@ -170,14 +171,14 @@ public record SearchReport(
                 guided.isEmpty()
                         && ending != Campaign.Ending.FAILURES
                         && ending != Campaign.Ending.STABLE;
-        return unbiased && conclusive > 0 && !summary.isOneRun()
+        return unbiased && conclusive > 0 && !summary.areRunsIdentical()
                 ? Optional.of(Confidence.ofShare(summary.failures(), conclusive))
                 : Optional.empty();
     }
 
     /// For each fault kind, the recovery phases during which it was never active. Ignores kinds
     /// that the scenario neither lists nor generates.
-    public SortedMap<String, List<String>> neverHitTogether() {
+    public SortedMap<String, List<String>> uncoveredPhasesByFault() {
         if (plan.scenario().topology().partitions() == 0) {
             return new TreeMap<>(); // nothing is recovered
         }
@@ -215,11 +216,11 @@ public record SearchReport(
     }
 
     /// The findings that did not fail a run, ordered by severity for users and then by frequency.
-    List<Map.Entry<String, SearchSummary.Seen>> found() {
+    List<Map.Entry<String, SearchSummary.Seen>> unexpectedFindings() {
         return summary.found().entrySet().stream()
                 .sorted(
                         Comparator.<Map.Entry<String, SearchSummary.Seen>, Severity>comparing(
-                                        seen -> harmOf(seen.getKey()))
+                                        seen -> severityOf(seen.getKey()))
                                 .thenComparing(seen -> -seen.getValue().count())
                                 .thenComparing(Map.Entry::getKey))
                 .toList();
@@ -227,20 +228,20 @@ public record SearchReport(
 
     /// The shrunk scenario of a seed, relative to the directory of the search.
     public static String file(long seed) {
-        return folder(seed) + "/shrunk.yaml";
+        return shrunkDirectory(seed) + "/shrunk.yaml";
     }
 
     /// The command that reproduces a reported run.
-    public String replay(long seed) {
+    public String replayCommand(long seed) {
         return plan.replay()
                 + guided.map(it -> Guidance.arguments(it.settings().get(seed)))
                         .orElse(" --seed " + seed);
     }
 
     /// The line that explains how to reproduce a run that is not clean.
-    private String reproduction(long seed, Optional<Path> directory) {
+    private String reproductionHint(long seed, Optional<Path> directory) {
         if (guided.isEmpty()) {
-            return "reproduce: " + replay(seed);
+            return "reproduce: " + replayCommand(seed);
         }
         var file = GuidedScenarios.file(seed);
         return directory
@@ -286,7 +287,10 @@ public record SearchReport(
                         .with(
                                 "groups",
                                 groups().stream().map(it -> json(it.getKey(), it.getValue())))
-                        .with("found", found().stream().map(it -> json(it.getKey(), it.getValue())))
+                        .with(
+                                "found",
+                                unexpectedFindings().stream()
+                                        .map(it -> json(it.getKey(), it.getValue())))
                         .with("assertions", summary.assertions().json())
                         .with(
                                 "failureProbability",
@@ -299,14 +303,14 @@ public record SearchReport(
                         .with("coverage", coverage())
                         .with("metrics", JsonResult.measurements(summary.measurements()))
                         .with("withoutFaults", baseline.map(SearchReport::json));
-        return guided.map(it -> json.with("guided", it.json())).orElse(json).text();
+        return guided.map(it -> json.with("guided", it.json())).orElse(json).toIndentedJson();
     }
 
     private JsonObject coverage() {
         var json =
                 new JsonObject()
                         .with("runs", summary.coverage().runs())
-                        .with("never", neverHitTogether());
+                        .with("never", uncoveredPhasesByFault());
         return plan.scenario().system().isBlackBox()
                 ? json.with("notExercised", unexercisedKinds())
                 : json;
@@ -315,7 +319,7 @@ public record SearchReport(
     private static JsonObject json(BaselineFailure baseline) {
         return new JsonObject()
                 .with("finding", baseline.finding())
-                .with("scenario", BaselineFailure.FILE);
+                .with("scenario", BaselineFailure.SCENARIO_FILE);
     }
 
     private JsonObject json(String name, SearchSummary.Group group) {
@@ -332,7 +336,7 @@ public record SearchReport(
                         .with("seeds", failingSeeds.get(name).toString())
                         .with("fingerprint", group.fingerprint())
                         .with("findings", group.findings())
-                        .with("replay", replay(group.seed()))
+                        .with("replay", replayCommand(group.seed()))
                         .with("shrunk", smallest.map(_ -> file(group.seed())))
                         .with("needed", smallest.map(ShrinkReport::line));
         return guided.isEmpty() ? json : json.with("scenario", GuidedScenarios.file(group.seed()));
@@ -345,7 +349,7 @@ public record SearchReport(
                 .with("firstSeed", seen.seed())
                 .with("firstSeedText", Long.toString(seen.seed()))
                 .with("sentence", seen.sentence())
-                .with("replay", replay(seen.seed()));
+                .with("replay", replayCommand(seen.seed()));
     }
 
     /// The report as terminal text, which fits one screen unless there are many groups.
@@ -357,15 +361,15 @@ public record SearchReport(
     ///   summary does not depend on it
     public String text(Optional<Path> directory) {
         var lines = new ArrayList<String>();
-        lines.add(headline().word() + "  " + headline().rest());
+        lines.add(headline().status() + "  " + headline().details());
         lines.add("");
         summary.impact()
                 .table(summary.runs())
                 .ifPresent(table -> {
-                    lines.addAll(table.lines(MOST_FAULTS, "summary.html"));
+                    lines.addAll(table.lines(MAX_FAULTS_SHOWN, "summary.html"));
                     lines.add("");
                 });
-        lines.add("seeds          " + seeds());
+        lines.add("seeds          " + describeSeeds());
         lines.add(
                 "runs           %s clean, %s failed, %s inconclusive"
                         .formatted(
@@ -384,19 +388,19 @@ public record SearchReport(
         if (!unexercisedKinds().isEmpty()) {
             lines.add("not exercised  " + String.join(", ", unexercisedKinds()));
         }
-        summary.assertions().sentence().ifPresent(it -> lines.add("assertions     " + it));
-        guided.ifPresent(it -> lines.add("coverage       " + it.sentence(summary.runs())));
-        lines.add("failure rate   " + probability());
-        if (!neverHitTogether().isEmpty()) {
-            lines.add("never overlapped: " + apart());
+        summary.assertions().summary().ifPresent(it -> lines.add("assertions     " + it));
+        guided.ifPresent(it -> lines.add("coverage       " + it.describeCoverage(summary.runs())));
+        lines.add("failure rate   " + describeFailureProbability());
+        if (!uncoveredPhasesByFault().isEmpty()) {
+            lines.add("never overlapped: " + describeMissingOverlaps());
         }
         baseline.ifPresent(it -> {
             lines.add("");
             lines.add(
                     (it.isViolation() ? "violated" : "inconclusive")
                             + " without faults, in "
-                            + BaselineFailure.FILE);
-            lines.add(seedLine(it.scenario().seed(), brokenOff(it.finding(), true)));
+                            + BaselineFailure.SCENARIO_FILE);
+            lines.add(seedLine(it.scenario().seed(), truncate(it.finding(), true)));
         });
         for (var entry : groups()) {
             var group = entry.getValue();
@@ -408,7 +412,7 @@ public record SearchReport(
                             lines.add(
                                     seedLine(
                                             group.seed(),
-                                            brokenOff(
+                                            truncate(
                                                     finding.getValue(),
                                                     plan.scenario().system().isBlackBox()
                                                             || new Signature(entry.getKey())
@@ -418,7 +422,7 @@ public record SearchReport(
             if (group.count() > 1) {
                 lines.add("    seeds:     " + seedList(entry.getKey()));
             }
-            lines.add("    " + reproduction(group.seed(), directory));
+            lines.add("    " + reproductionHint(group.seed(), directory));
             if (shrunk.containsKey(entry.getKey())) {
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
                 lines.add("    shrunk:    " + file(group.seed()));
@@ -427,14 +431,14 @@ public record SearchReport(
         if (!summary.found().isEmpty()) {
             lines.add("");
             lines.add("other findings (--strict fails on these)");
-            for (var seen : found()) {
+            for (var seen : unexpectedFindings()) {
                 lines.add(
                         "  %s × %s, e.g. seed %s: %s"
                                 .formatted(
                                         Quantity.count(seen.getValue().count()),
                                         seen.getKey(),
                                         seen.getValue().seed(),
-                                        brokenOff(
+                                        truncate(
                                                 seen.getValue().sentence(),
                                                 Arrays.stream(Occurrence.values())
                                                         .anyMatch(it ->
@@ -451,7 +455,7 @@ public record SearchReport(
         }
         var line = cause.line().get();
         return Stream.concat(
-                        Stream.of("    log line:  " + line.rarity()),
+                        Stream.of("    log line:  " + line.describeRarity()),
                         line.text().lines().map(it -> "      " + it))
                 .toList();
     }
@@ -466,13 +470,13 @@ public record SearchReport(
     private boolean wereFailuresRerun() {
         return plan.scenario().system().isBlackBox()
                 && !firstFailures().isEmpty()
-                && VersionStamp.read(version).versions().size() == 1;
+                && VersionStamp.parse(version).versions().size() == 1;
     }
 
     /// One line about the fault kinds that never overlapped some recovery phases.
-    private String apart() {
+    private String describeMissingOverlaps() {
         var all =
-                neverHitTogether().entrySet().stream()
+                uncoveredPhasesByFault().entrySet().stream()
                         .map(it ->
                                 "%s with the recovery phase%s %s"
                                         .formatted(
@@ -489,9 +493,9 @@ public record SearchReport(
 
     /// The first line of the report.
     ///
-    /// @param word the overall result, such as `CLEAN`
-    /// @param rest the scenario name, and any qualification of the result
-    record Headline(String word, String rest) {}
+    /// @param status the overall result, such as `CLEAN`
+    /// @param details the scenario name, and any qualification of the result
+    record Headline(String status, String details) {}
 
     /// The headline. An interrupted search is marked as such, and never reported as `CLEAN`.
     Headline headline() {
@@ -523,34 +527,34 @@ public record SearchReport(
 
     /// Describes the seeds that were run. A bare number in `--seeds` is one seed, which may not be
     /// what the user meant.
-    String seeds() {
+    String describeSeeds() {
         if (!isOneSeed()) {
             return "%s (%s counted): %s"
-                    .formatted(plan.seeds(), Quantity.count(summary.runs()), ending.sentence());
+                    .formatted(plan.seeds(), Quantity.count(summary.runs()), ending.description());
         }
         long seed = plan.seeds().iterator().next();
         var one = "only seed " + seed + " was run";
-        return seed > 1 && seed <= MOST_MEANT
+        return seed > 1 && seed <= MAX_PLAUSIBLE_SEED_COUNT
                 ? one + "; to run " + Quantity.count(seed) + " seeds, use --seeds 1.." + seed
                 : one;
     }
 
-    String probability() {
+    String describeFailureProbability() {
         if (guided.isPresent()) {
             return "not estimated, because guided runs are not independent";
         }
         return failureProbability()
-                .map(this::interval)
+                .map(this::formatInterval)
                 .orElse(
-                        summary.isOneRun()
-                                ? ONE_RUN
+                        summary.areRunsIdentical()
+                                ? IDENTICAL_RUNS_MESSAGE
                                 : summary.runs() == summary.runs(2)
                                         ? "unknown, because no run was conclusive"
                                         : "not estimated, because the search stopped based on its"
                                                 + " findings");
     }
 
-    private String interval(Confidence bounds) {
+    private String formatInterval(Confidence bounds) {
         var ends = bounds.percent();
         if (summary.failures() == 0) {
             return "%s: fewer than %s fail, at 95 %% confidence"
@@ -567,14 +571,14 @@ public record SearchReport(
     /// Truncates a finding.
     ///
     /// @param isLong whether the finding quotes a program or ends with a remedy, and gets more room
-    private static String brokenOff(String exact, boolean isLong) {
+    private static String truncate(String exact, boolean isLong) {
         var sentence = Quantity.inMilliseconds(exact);
-        int most = isLong ? 3 * BROKEN_OFF : BROKEN_OFF;
+        int most = isLong ? 3 * MAX_FINDING_LENGTH : MAX_FINDING_LENGTH;
         return sentence.length() <= most ? sentence : sentence.substring(0, most) + " …";
     }
 
     /// The severity for users of a finding, given the name of its diagnosis or guarantee.
-    private static Severity harmOf(String name) {
+    private static Severity severityOf(String name) {
         return Diagnosis.named(name)
                 .map(kind -> kind.harm(name.replaceFirst("^[^{]*\\{?([^}]*)}?$", "$1")))
                 .or(() ->

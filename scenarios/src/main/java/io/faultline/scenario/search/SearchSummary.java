@@ -50,7 +50,7 @@ public record SearchSummary(
         SearchAssertions assertions,
         ImpactDistribution impact) {
 
-    private static final int MOST_FINGERPRINTS = 2;
+    private static final int MAX_FINGERPRINTS = 2;
 
     /// The summary of no runs.
     public static final SearchSummary EMPTY =
@@ -167,21 +167,22 @@ public record SearchSummary(
                 merged(List.of(this, other), SearchSummary::spreads, MetricDistribution::merge),
                 vacuous + other.vacuous,
                 twice + other.twice,
-                both(fingerprints, other.fingerprints),
+                mergeFingerprints(fingerprints, other.fingerprints),
                 assertions.merge(other.assertions),
                 ImpactDistribution.merge(List.of(impact, other.impact)));
     }
 
-    private static SortedSet<String> both(SortedSet<String> some, SortedSet<String> others) {
+    private static SortedSet<String> mergeFingerprints(
+            SortedSet<String> some, SortedSet<String> others) {
         return Stream.concat(some.stream(), others.stream())
                 .distinct()
                 .sorted()
-                .limit(MOST_FINGERPRINTS)
+                .limit(MAX_FINGERPRINTS)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Whether there are several runs and all have the same fingerprint, so the seed has no effect.
-    public boolean isOneRun() {
+    public boolean areRunsIdentical() {
         return runs() > 1
                 && fingerprints.size() == 1
                 && !fingerprints.first().equals(RunRecord.NOTHING);

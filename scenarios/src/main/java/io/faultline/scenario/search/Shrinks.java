@@ -71,13 +71,13 @@ public record Shrinks(LocalEngine engine, Duration budget) {
     public static void write(SearchReport report, Path folder) throws IOException {
         for (Map.Entry<String, ShrinkReport> shrunk : report.shrunk().entrySet()) {
             long seed = report.summary().groups().get(shrunk.getKey()).seed();
-            shrunk.getValue().write(folder.resolve(SearchReport.folder(seed)));
+            shrunk.getValue().write(folder.resolve(SearchReport.shrunkDirectory(seed)));
         }
     }
 
     /// Deletes what an earlier search has shrunk, and nothing else that may be there.
     public static void delete(Path folder) throws IOException {
-        var all = folder.resolve(SearchReport.SHRUNK);
+        var all = folder.resolve(SearchReport.SHRUNK_DIRECTORY);
         for (var one : in(all, "seed-*")) {
             for (var file : in(one, "{shrunk.yaml,shrunk.txt,shrunk.html,*Test.java}")) {
                 Files.delete(file);

@@ -24,36 +24,36 @@ final class ClientGate implements SocketFilter {
 
     private final Sockets network;
     private final int port;
-    private final Supplier<LoginInterceptor> logins;
+    private final Supplier<LoginInterceptor> loginInterceptors;
     private final UnaryOperator<TcpCalls> tap;
     private final Provisioner provisioner;
     private final ClusterSetup cluster;
 
     /// The listener that is open before the server has bound its own; else null.
-    private TcpCalls early;
+    private TcpCalls earlyListener;
 
     /// The server's listener, while its connections must wait.
-    private Listener holding;
+    private Listener holdingListener;
 
     ClientGate(
             Sockets network,
             int port,
             boolean isFirstStart,
-            Supplier<LoginInterceptor> logins,
+            Supplier<LoginInterceptor> loginInterceptors,
             List<LoginInterceptor.Provision> clusterSetup,
             UnaryOperator<TcpCalls> tap,
             Consumer<Runnable> later) {
         this.network = network;
         this.port = port;
-        this.logins = logins;
+        this.loginInterceptors = loginInterceptors;
         this.tap = tap;
         provisioner = new Provisioner(network, port, later);
         cluster = new ClusterSetup(provisioner, clusterSetup);
         if (isFirstStart) {
-            early = network.tcp();
-            early.setOption(SOL_SOCKET, SO_REUSEADDR, 1);
-            early.bind(Address.ANY, port);
-            early.listen(BACKLOG);
+            earlyListener = network.tcp();
+            earlyListener.setOption(SOL_SOCKET, SO_REUSEADDR, 1);
+            earlyListener.bind(Address.ANY, port);
+            earlyListener.listen(BACKLOG);
         }
     }
 
@@ -67,12 +67,12 @@ final class ClientGate implements SocketFilter {
 
         @Override
         public int bind(int host, int wanted) {
-            if (wanted != port || early == null) {
+            if (wanted != port || earlyListener == null) {
                 return super.bind(host, wanted);
             }
-            replace(early);
-            early = null;
-            holding = this;
+            replaceDelegate(earlyListener);
+            earlyListener = null;
+            holdingListener = this;
             return 0;
         }
 
@@ -83,36 +83,36 @@ final class ClientGate implements SocketFilter {
         }
 
         @Override
-        public int ready() {
-            return holding == this ? 0 : super.ready();
+        public int readyEvents() {
+            return holdingListener == this ? 0 : super.readyEvents();
         }
 
         @Override
         public TcpCalls accept() {
-            var accepted = holding == this ? null : super.accept();
-            return accepted == null || local().port() != port || provisioner.owns(accepted)
+            var accepted = holdingListener == this ? null : super.accept();
+            return accepted == null || localAddress().port() != port || provisioner.owns(accepted)
                     ? accepted
-                    : tap.apply(new LoginSocket(accepted, logins.get(), provisioner));
+                    : tap.apply(new LoginSocket(accepted, loginInterceptors.get(), provisioner));
         }
     }
 
     @Override
-    public void idle() {
-        var listener = holding;
+    public void onIdle() {
+        var listener = holdingListener;
         if (listener != null && listener.isListening) {
-            holding = null;
-            listener.changed();
+            holdingListener = null;
+            listener.notifyWatcher();
         }
-        if (holding == null) {
-            cluster.serverIsIdle();
+        if (holdingListener == null) {
+            cluster.onServerIdle();
         }
     }
 
     @Override
     public void close() {
         provisioner.close();
-        if (early != null) {
-            early.close();
+        if (earlyListener != null) {
+            earlyListener.close();
         }
     }
 

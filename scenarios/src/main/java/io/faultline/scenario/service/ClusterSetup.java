@@ -10,16 +10,16 @@ import java.util.List;
 /// each until it succeeds, as an operator's script would.
 final class ClusterSetup {
     /// The nanoseconds before a request is first repeated, and the longest delay.
-    private static final long FIRST_DELAY = 50_000_000;
+    private static final long INITIAL_RETRY_DELAY_NANOS = 50_000_000;
 
-    private static final long LONGEST_DELAY = 2_000_000_000;
+    private static final long MAX_RETRY_DELAY_NANOS = 2_000_000_000;
 
     private final Provisioner provisioner;
     private final Deque<LoginInterceptor.Provision> requests;
-    private long delay = FIRST_DELAY;
+    private long delay = INITIAL_RETRY_DELAY_NANOS;
 
     /// [Long#MAX_VALUE] while a request is in progress.
-    private long due;
+    private long nextRequestTime;
 
     ClusterSetup(Provisioner provisioner, List<LoginInterceptor.Provision> requests) {
         this.provisioner = provisioner;
@@ -27,19 +27,22 @@ final class ClusterSetup {
     }
 
     /// Sends the next request, if it is due. A server is idle many times a second.
-    void serverIsIdle() {
-        if (requests.isEmpty() || Kronos.currentTime() < due) {
+    void onServerIdle() {
+        if (requests.isEmpty() || Kronos.currentTime() < nextRequestTime) {
             return;
         }
-        due = Long.MAX_VALUE;
-        provisioner.make(
+        nextRequestTime = Long.MAX_VALUE;
+        provisioner.provision(
                 requests.getFirst(),
                 refusal -> {
                     if (refusal.isEmpty()) {
                         requests.removeFirst();
                     }
-                    delay = refusal.isEmpty() ? FIRST_DELAY : Math.min(2 * delay, LONGEST_DELAY);
-                    due = Kronos.currentTime() + delay;
+                    delay =
+                            refusal.isEmpty()
+                                    ? INITIAL_RETRY_DELAY_NANOS
+                                    : Math.min(2 * delay, MAX_RETRY_DELAY_NANOS);
+                    nextRequestTime = Kronos.currentTime() + delay;
                 });
     }
 }

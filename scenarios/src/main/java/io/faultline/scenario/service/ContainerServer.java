@@ -8,10 +8,12 @@ import java.util.stream.Stream;
 /// What the settings of a container tell a client about the database server in it. The official
 /// images create their accounts from well-known variables.
 ///
-/// @param named the server that the name of its image suggests
+/// @param kindFromImageName the server that the name of its image suggests
 /// @param command its arguments
 public record ContainerServer(
-        Optional<ServiceKind> named, Map<String, String> environment, List<String> command) {
+        Optional<ServiceKind> kindFromImageName,
+        Map<String, String> environment,
+        List<String> command) {
 
     /// @param password empty if the server asks for none, or reads it from a file
     public record Account(String user, Optional<String> password) {}
@@ -19,7 +21,7 @@ public record ContainerServer(
     /// The kind of server. An application may have the same variables as its database, so only one
     /// that nothing else needs tells an image with another name.
     public Optional<ServiceKind> kind() {
-        return named.or(() ->
+        return kindFromImageName.or(() ->
                 variable(
                                 "MYSQL_ROOT_PASSWORD",
                                 "MARIADB_ROOT_PASSWORD",

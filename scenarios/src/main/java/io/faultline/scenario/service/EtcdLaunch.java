@@ -21,11 +21,11 @@ final class EtcdLaunch extends NativeServer {
 
     @Override
     Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
-        return ordered(
+        return orderedSettings(
                 "name",
                 host,
                 "data-dir",
-                DATA,
+                DATA_DIRECTORY,
                 "listen-client-urls",
                 "http://0.0.0.0:2379",
                 "advertise-client-urls",

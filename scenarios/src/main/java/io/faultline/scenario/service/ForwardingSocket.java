@@ -8,121 +8,121 @@ import io.faultline.linux.TcpInfo;
 /// a subclass overrides it.
 abstract class ForwardingSocket implements TcpCalls {
     private Runnable watcher = () -> {};
-    private TcpCalls socket;
+    private TcpCalls delegate;
 
-    ForwardingSocket(TcpCalls socket) {
-        this.socket = socket;
+    ForwardingSocket(TcpCalls delegate) {
+        this.delegate = delegate;
     }
 
     /// Closes the delegate and forwards all further calls to another socket.
-    final void replace(TcpCalls other) {
-        socket.close();
-        socket = other;
-        other.watch(watcher);
+    final void replaceDelegate(TcpCalls other) {
+        delegate.close();
+        delegate = other;
+        other.addReadinessListener(watcher);
     }
 
-    final void changed() {
+    final void notifyWatcher() {
         watcher.run();
     }
 
     @Override
-    public void watch(Runnable changed) {
+    public void addReadinessListener(Runnable changed) {
         watcher = changed;
-        socket.watch(changed);
+        delegate.addReadinessListener(changed);
     }
 
     @Override
-    public int ready() {
-        return socket.ready();
+    public int readyEvents() {
+        return delegate.readyEvents();
     }
 
     @Override
     public int bind(int host, int port) {
-        return socket.bind(host, port);
+        return delegate.bind(host, port);
     }
 
     @Override
     public int connect(int host, int port) {
-        return socket.connect(host, port);
+        return delegate.connect(host, port);
     }
 
     @Override
-    public Address local() {
-        return socket.local();
+    public Address localAddress() {
+        return delegate.localAddress();
     }
 
     @Override
-    public Address remote() {
-        return socket.remote();
+    public Address remoteAddress() {
+        return delegate.remoteAddress();
     }
 
     @Override
     public int read(byte[] to, int offset, int length) {
-        return socket.read(to, offset, length);
+        return delegate.read(to, offset, length);
     }
 
     @Override
     public int write(byte[] from, int offset, int length) {
-        return socket.write(from, offset, length);
+        return delegate.write(from, offset, length);
     }
 
     @Override
     public int available() {
-        return socket.available();
+        return delegate.available();
     }
 
     @Override
     public int option(int level, int option) {
-        return socket.option(level, option);
+        return delegate.option(level, option);
     }
 
     @Override
     public int setOption(int level, int option, int value) {
-        return socket.setOption(level, option, value);
+        return delegate.setOption(level, option, value);
     }
 
     @Override
     public void close() {
-        socket.close();
+        delegate.close();
     }
 
     @Override
     public int listen(int backlog) {
-        return socket.listen(backlog);
+        return delegate.listen(backlog);
     }
 
     @Override
     public TcpCalls accept() {
-        return socket.accept();
+        return delegate.accept();
     }
 
     @Override
-    public int connected() {
-        return socket.connected();
+    public int connectResult() {
+        return delegate.connectResult();
     }
 
     @Override
     public int shutdown(boolean reading, boolean writing) {
-        return socket.shutdown(reading, writing);
+        return delegate.shutdown(reading, writing);
     }
 
     @Override
     public int writeUrgent(byte value) {
-        return socket.writeUrgent(value);
+        return delegate.writeUrgent(value);
     }
 
     @Override
     public int takeError() {
-        return socket.takeError();
+        return delegate.takeError();
     }
 
     @Override
     public TcpInfo info() {
-        return socket.info();
+        return delegate.info();
     }
 
     @Override
-    public long linger() {
-        return socket.linger();
+    public long lingerNanos() {
+        return delegate.lingerNanos();
     }
 }

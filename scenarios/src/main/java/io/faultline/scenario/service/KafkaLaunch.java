@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /// a simulated `kafka` service. `docs/guide/services.md` gives the reason for each setting.
 final class KafkaLaunch {
 
-    private static final String FILE = "server.properties";
+    private static final String CONFIG_FILE = "server.properties";
 
     private KafkaLaunch() {}
 
@@ -49,8 +49,8 @@ final class KafkaLaunch {
                                 copies / 2 + 1);
         return new ServiceLaunch(
                 KafkaStarter.class.getName(),
-                List.of(FILE),
+                List.of(CONFIG_FILE),
                 Map.of(ServiceLaunch.LOG_LEVEL, "error"),
-                Map.of(FILE, settings + ServiceLaunch.lines(overrides)));
+                Map.of(CONFIG_FILE, settings + ServiceLaunch.formatProperties(overrides)));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 @FunctionalInterface
 interface LoginInterceptor {
     /// Forwards all bytes unchanged.
-    LoginInterceptor UNCHANGED = received -> Optional.of(Step.last(received));
+    LoginInterceptor PASS_THROUGH = received -> Optional.of(Step.last(received));
 
     /// Processes the next message.
     ///
@@ -33,7 +33,7 @@ interface LoginInterceptor {
         byte[] request();
 
         /// Whether the session is over, although the server has not closed it.
-        default boolean isAnswered(byte[] response) {
+        default boolean isResponseComplete(byte[] response) {
             return false;
         }
 

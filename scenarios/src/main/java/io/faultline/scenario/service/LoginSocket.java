@@ -13,8 +13,8 @@ import java.util.Optional;
 final class LoginSocket extends ForwardingSocket {
     private final LoginInterceptor login;
     private final Provisioner provisioner;
-    private byte[] unseen = {};
-    private ByteBuffer released = ByteBuffer.allocate(0);
+    private byte[] uninspectedBytes = {};
+    private ByteBuffer releasedBytes = ByteBuffer.allocate(0);
     private boolean isLoggingIn = true;
     private boolean isHeld;
     private boolean isRefused;
@@ -27,13 +27,15 @@ final class LoginSocket extends ForwardingSocket {
     }
 
     @Override
-    public int ready() {
-        return isHeld ? OUT : super.ready() | (released.hasRemaining() || isRefused ? IN : 0);
+    public int readyEvents() {
+        return isHeld
+                ? OUT
+                : super.readyEvents() | (releasedBytes.hasRemaining() || isRefused ? IN : 0);
     }
 
     @Override
     public int available() {
-        return isHeld || isRefused ? 0 : released.remaining() + super.available();
+        return isHeld || isRefused ? 0 : releasedBytes.remaining() + super.available();
     }
 
     @Override
@@ -44,51 +46,52 @@ final class LoginSocket extends ForwardingSocket {
         if (isHeld || isRefused) {
             return isHeld ? -Errno.EAGAIN : 0;
         }
-        if (!released.hasRemaining()) {
+        if (!releasedBytes.hasRemaining()) {
             return super.read(to, offset, length);
         }
-        int count = Math.min(length, released.remaining());
-        released.get(to, offset, count);
+        int count = Math.min(length, releasedBytes.remaining());
+        releasedBytes.get(to, offset, count);
         return count;
     }
 
     private void inspect() {
-        int known = unseen.length;
-        unseen = Arrays.copyOf(unseen, known + super.available());
-        if (unseen.length > known) {
-            super.read(unseen, known, unseen.length - known);
+        int known = uninspectedBytes.length;
+        uninspectedBytes = Arrays.copyOf(uninspectedBytes, known + super.available());
+        if (uninspectedBytes.length > known) {
+            super.read(uninspectedBytes, known, uninspectedBytes.length - known);
         }
-        while (isLoggingIn && unseen.length > 0) {
-            var step = login.next(unseen);
+        while (isLoggingIn && uninspectedBytes.length > 0) {
+            var step = login.next(uninspectedBytes);
             if (step.isEmpty()) {
                 return;
             }
-            take(step.get());
+            applyStep(step.get());
         }
     }
 
-    private void take(LoginInterceptor.Step step) {
-        unseen = Arrays.copyOfRange(unseen, step.consumed(), unseen.length);
-        released =
-                ByteBuffer.allocate(released.remaining() + step.forwarded().length)
-                        .put(released)
+    private void applyStep(LoginInterceptor.Step step) {
+        uninspectedBytes =
+                Arrays.copyOfRange(uninspectedBytes, step.consumed(), uninspectedBytes.length);
+        releasedBytes =
+                ByteBuffer.allocate(releasedBytes.remaining() + step.forwarded().length)
+                        .put(releasedBytes)
                         .put(step.forwarded())
                         .flip();
         isLoggingIn = !step.isLast();
         step.provision()
-                .filter(it -> !provisioner.hasMade(it))
+                .filter(it -> !provisioner.isProvisioned(it))
                 .ifPresent(provision -> {
                     isHeld = true;
-                    provisioner.make(provision, this::provisioned);
+                    provisioner.provision(provision, this::onProvisioned);
                 });
     }
 
-    private void provisioned(Optional<byte[]> refusal) {
+    private void onProvisioned(Optional<byte[]> refusal) {
         isHeld = false;
         isRefused = refusal.isPresent();
         if (!isClosed) {
             refusal.ifPresent(error -> super.write(error, 0, error.length));
-            changed();
+            notifyWatcher();
         }
     }
 

@@ -22,9 +22,9 @@ final class MariaDbLaunch extends NativeServer {
 
     @Override
     Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
-        return ordered(
+        return orderedSettings(
                 "datadir",
-                DATA,
+                DATA_DIRECTORY,
                 "bind_address",
                 ALL_ADDRESSES,
                 "socket",
@@ -51,7 +51,7 @@ final class MariaDbLaunch extends NativeServer {
 
     /// Reimplements `mariadb-install-db`, because that script needs tools from other packages.
     @Override
-    Optional<String> setup(
+    Optional<String> setupScript(
             ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
         var bootstrap =
                 ShellWords.joined(command(installation, settings))
@@ -74,7 +74,7 @@ final class MariaDbLaunch extends NativeServer {
     }
 
     @Override
-    LoginInterceptor login(Map<String, String> settings, Member member) {
+    LoginInterceptor loginInterceptor(Map<String, String> settings, Member member) {
         return new MariaDbLogin();
     }
 }

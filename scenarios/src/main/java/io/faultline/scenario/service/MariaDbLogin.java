@@ -10,10 +10,10 @@ import java.util.Optional;
 /// login proceeds. The packets are specified in "Client/Server Protocol" in MariaDB's
 /// documentation.
 final class MariaDbLogin implements LoginInterceptor {
-    private static final int HEADER = 4;
+    private static final int HEADER_BYTES = 4;
 
     /// The capabilities, packet size, character set and reserved bytes before the user's name.
-    private static final int FIXED = 32;
+    private static final int FIXED_FIELDS_BYTES = 32;
 
     private static final int CONNECT_WITH_DB = 8;
     private static final int PROTOCOL_41 = 0x200;
@@ -27,36 +27,36 @@ final class MariaDbLogin implements LoginInterceptor {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static int end(byte[] packets, int start) {
-        return start + HEADER + (wrap(packets).getInt(start) & 0xFF_FFFF);
+    private static int packetEnd(byte[] packets, int start) {
+        return start + HEADER_BYTES + (wrap(packets).getInt(start) & 0xFF_FFFF);
     }
 
     @Override
     public Optional<Step> next(byte[] received) {
-        if (received.length < HEADER || received.length < end(received, 0)) {
+        if (received.length < HEADER_BYTES || received.length < packetEnd(received, 0)) {
             return Optional.empty();
         }
         return Optional.of(new Step(received.length, received, database(received), true));
     }
 
     private static Optional<Provision> database(byte[] packet) {
-        if (packet.length <= HEADER + FIXED
-                || (wrap(packet).getInt(HEADER) & CONNECT_WITH_DB) == 0) {
+        if (packet.length <= HEADER_BYTES + FIXED_FIELDS_BYTES
+                || (wrap(packet).getInt(HEADER_BYTES) & CONNECT_WITH_DB) == 0) {
             return Optional.empty();
         }
-        int password = terminator(packet, HEADER + FIXED) + 1;
+        int password = indexOfNul(packet, HEADER_BYTES + FIXED_FIELDS_BYTES) + 1;
         int name =
                 password < packet.length
                         ? password + 1 + Byte.toUnsignedInt(packet[password])
                         : packet.length;
-        int length = terminator(packet, name) - name;
+        int length = indexOfNul(packet, name) - name;
         return length > 0
                 ? Optional.of(
                         new Database(new String(packet, name, length, StandardCharsets.UTF_8)))
                 : Optional.empty();
     }
 
-    private static int terminator(byte[] packet, int from) {
+    private static int indexOfNul(byte[] packet, int from) {
         int at = from;
         while (at < packet.length && packet[at] != 0) {
             at++;
@@ -71,12 +71,19 @@ final class MariaDbLogin implements LoginInterceptor {
             var query =
                     ("CREATE DATABASE IF NOT EXISTS `" + name.replace("`", "``") + "`")
                             .getBytes(StandardCharsets.UTF_8);
-            var packets = wrap(new byte[3 * HEADER + FIXED + user.length + query.length + 2]);
-            packets.putInt(FIXED + user.length | 1 << 24)
+            var packets =
+                    wrap(
+                            new byte
+                                    [3 * HEADER_BYTES
+                                            + FIXED_FIELDS_BYTES
+                                            + user.length
+                                            + query.length
+                                            + 2]);
+            packets.putInt(FIXED_FIELDS_BYTES + user.length | 1 << 24)
                     .putInt(PROTOCOL_41 | SECURE_CONNECTION)
                     .putInt(1 << 24)
                     .put(UTF8MB4);
-            packets.position(HEADER + FIXED).put(user);
+            packets.position(HEADER_BYTES + FIXED_FIELDS_BYTES).put(user);
             packets.putInt(1 + query.length).put(COM_QUERY).put(query);
             return packets.putInt(1).put(COM_QUIT).array();
         }
@@ -85,10 +92,10 @@ final class MariaDbLogin implements LoginInterceptor {
         @Override
         public Optional<byte[]> refusal(byte[] response) {
             int count = 0;
-            for (int at = 0; at + HEADER < response.length; at = end(response, at)) {
-                if (response[at + HEADER] == ERROR) {
-                    var error = Arrays.copyOfRange(response, at, end(response, at));
-                    error[HEADER - 1] = 2; // The sequence number that the client expects.
+            for (int at = 0; at + HEADER_BYTES < response.length; at = packetEnd(response, at)) {
+                if (response[at + HEADER_BYTES] == ERROR) {
+                    var error = Arrays.copyOfRange(response, at, packetEnd(response, at));
+                    error[HEADER_BYTES - 1] = 2; // The sequence number that the client expects.
                     return Optional.of(error);
                 }
                 count++;

@@ -22,7 +22,7 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     private static final int OP_MSG = 2013;
 
     /// The standard header, the flags, and the kind of the one section.
-    private static final int HEADER = 21;
+    private static final int HEADER_BYTES = 21;
 
     private static final int DOUBLE = 0x01;
     private static final int STRING = 0x02;
@@ -32,11 +32,11 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     private static final int INT32 = 0x10;
 
     MongoDbCommand(String name, Object argument, Integer... harmlessErrors) {
-        this(ordered(name, argument), List.of(harmlessErrors));
+        this(commandDocument(name, argument), List.of(harmlessErrors));
     }
 
     /// The server takes the first key for the name of the command.
-    private static SequencedMap<String, Object> ordered(String name, Object argument) {
+    private static SequencedMap<String, Object> commandDocument(String name, Object argument) {
         var document = new LinkedHashMap<>(Map.of(name, argument));
         document.put("$db", "admin");
         return document;
@@ -45,18 +45,18 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     @Override
     public byte[] request() {
         var body = encode(document);
-        return buffer(HEADER + body.length)
-                .putInt(HEADER + body.length)
+        return buffer(HEADER_BYTES + body.length)
+                .putInt(HEADER_BYTES + body.length)
                 .putInt(1)
                 .putInt(0)
                 .putInt(OP_MSG)
-                .position(HEADER)
+                .position(HEADER_BYTES)
                 .put(body)
                 .array();
     }
 
     @Override
-    public boolean isAnswered(byte[] response) {
+    public boolean isResponseComplete(byte[] response) {
         return response.length >= Integer.BYTES
                 && response.length
                         >= ByteBuffer.wrap(response).order(ByteOrder.LITTLE_ENDIAN).getInt();
@@ -72,7 +72,7 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     }
 
     private static boolean contains(byte[] reply, byte[] element) {
-        return IntStream.rangeClosed(HEADER, reply.length - element.length)
+        return IntStream.rangeClosed(HEADER_BYTES, reply.length - element.length)
                 .anyMatch(at ->
                         Arrays.equals(reply, at, at + element.length, element, 0, element.length));
     }
@@ -102,7 +102,7 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
                 yield element(ARRAY, name, encode(indexed));
             }
             default -> {
-                var text = terminated(value.toString());
+                var text = nulTerminated(value.toString());
                 yield element(
                         STRING,
                         name,
@@ -112,11 +112,11 @@ record MongoDbCommand(SequencedMap<String, Object> document, List<Integer> harml
     }
 
     private static byte[] element(int type, String name, byte[] value) {
-        var key = terminated(name);
+        var key = nulTerminated(name);
         return buffer(1 + key.length + value.length).put((byte) type).put(key).put(value).array();
     }
 
-    private static byte[] terminated(String text) {
+    private static byte[] nulTerminated(String text) {
         return (text + '\0').getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -16,7 +16,7 @@ final class MongoDbLaunch extends NativeServer {
     private static final String REPLICA_SET = "replSet";
 
     /// The properties with this prefix are the `settings` of the replica set's configuration.
-    private static final String SET_SETTING = "settings.";
+    private static final String REPLICA_SET_SETTING_PREFIX = "settings.";
 
     private static final int ALREADY_INITIALIZED = 23;
 
@@ -32,9 +32,9 @@ final class MongoDbLaunch extends NativeServer {
     @Override
     Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         var settings =
-                ordered(
+                orderedSettings(
                         "dbpath",
-                        DATA,
+                        DATA_DIRECTORY,
                         "bind_ip",
                         ALL_ADDRESSES,
                         "nounixsocket",
@@ -62,8 +62,10 @@ final class MongoDbLaunch extends NativeServer {
         }
         var setSettings = new TreeMap<String, Object>();
         settings.forEach((name, value) -> {
-            if (name.startsWith(SET_SETTING)) {
-                setSettings.put(name.substring(SET_SETTING.length()), typed(value));
+            if (name.startsWith(REPLICA_SET_SETTING_PREFIX)) {
+                setSettings.put(
+                        name.substring(REPLICA_SET_SETTING_PREFIX.length()),
+                        parseTypedValue(value));
             }
         });
         var members =
@@ -89,7 +91,7 @@ final class MongoDbLaunch extends NativeServer {
                 : List.of(initiate);
     }
 
-    private static Object typed(String value) {
+    private static Object parseTypedValue(String value) {
         if (value.equals("true") || value.equals("false")) {
             return Boolean.valueOf(value);
         }
@@ -109,7 +111,7 @@ final class MongoDbLaunch extends NativeServer {
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
         var words = new ArrayList<>(List.of(installation.guestExecutable()));
         settings.forEach((name, value) -> {
-            if (name.startsWith(SET_SETTING) && settings.containsKey(REPLICA_SET)) {
+            if (name.startsWith(REPLICA_SET_SETTING_PREFIX) && settings.containsKey(REPLICA_SET)) {
                 return;
             }
             if (name.contains(".")) {

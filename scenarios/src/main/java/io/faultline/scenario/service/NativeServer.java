@@ -25,24 +25,24 @@ import java.util.stream.Stream;
 /// cluster. `docs/guide/services.md` gives the reason for each setting.
 public abstract class NativeServer {
     /// Where every service keeps its data.
-    public static final String DATA = "/data";
+    public static final String DATA_DIRECTORY = "/data";
 
     /// Where a set-up script finds the user's SQL.
     public static final String INIT_SCRIPT = "/init.sql";
 
-    static final String ALL_ADDRESSES = Address.text(Address.ANY);
+    static final String ALL_ADDRESSES = Address.format(Address.ANY);
 
     private final Origin origin;
 
     /// Where the server comes from.
     ///
     /// @param products the name of the product for each name of the executable, the preferred first
-    /// @param versionedIn directories that hold one installation for each version
+    /// @param versionedDirectories directories that hold one installation for each version
     /// @param condaPackage its name on conda-forge, if it is there
     /// @param debianPackage its name in Debian, if it is there
     public record Origin(
             List<Map.Entry<String, String>> products,
-            List<String> versionedIn,
+            List<String> versionedDirectories,
             Optional<String> condaPackage,
             Optional<String> debianPackage) {
         public String product() {
@@ -82,18 +82,18 @@ public abstract class NativeServer {
     abstract List<String> command(ServerInstallation installation, Map<String, String> settings);
 
     /// A shell script that fills the data directory, if the server needs one.
-    Optional<String> setup(
+    Optional<String> setupScript(
             ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
         return Optional.empty();
     }
 
     /// A shell script that repairs what a crash may have left, as an operator or init script would.
-    Optional<String> repair(ServerInstallation installation, Map<String, String> settings) {
+    Optional<String> repairScript(ServerInstallation installation, Map<String, String> settings) {
         return Optional.empty();
     }
 
     /// A shell script that makes a host a member of its cluster. It runs before every start.
-    Optional<String> join(ServerInstallation installation, Member member) {
+    Optional<String> joinScript(ServerInstallation installation, Member member) {
         return Optional.empty();
     }
 
@@ -131,12 +131,12 @@ public abstract class NativeServer {
     }
 
     /// Creates the interceptor that lets a new connection log in with any user and database.
-    LoginInterceptor login(Map<String, String> settings, Member member) {
-        return LoginInterceptor.UNCHANGED;
+    LoginInterceptor loginInterceptor(Map<String, String> settings, Member member) {
+        return LoginInterceptor.PASS_THROUGH;
     }
 
     /// Wraps a client connection to record its transactions, if Faultline can parse the protocol.
-    TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
+    TcpCalls tapConnection(TcpCalls socket, Sockets network, RequestLog log) {
         return socket;
     }
 
@@ -154,8 +154,8 @@ public abstract class NativeServer {
     /// The command that fills the data directory, if the server needs one.
     public final Optional<NativeCommand> setupCommand(
             ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
-        return setup(installation, settings, hasInitScript)
-                .map(script -> shell(installation, "set -e\n" + script, Map.of()));
+        return setupScript(installation, settings, hasInitScript)
+                .map(script -> shellCommand(installation, "set -e\n" + script, Map.of()));
     }
 
     /// @param port on which clients connect
@@ -167,11 +167,11 @@ public abstract class NativeServer {
             Map<String, String> environment,
             FileTemplate template) {
         var words = command(installation, settings);
-        var join = member.isAlone() ? Optional.<String>empty() : join(installation, member);
-        var first = after(join.stream(), installation, words, environment);
+        var join = member.isAlone() ? Optional.<String>empty() : joinScript(installation, member);
+        var first = commandAfterScripts(join.stream(), installation, words, environment);
         var again =
-                after(
-                        Stream.concat(repair(installation, settings).stream(), join.stream()),
+                commandAfterScripts(
+                        Stream.concat(repairScript(installation, settings).stream(), join.stream()),
                         installation,
                         words,
                         environment);
@@ -186,11 +186,11 @@ public abstract class NativeServer {
                                 network,
                                 port,
                                 isFirstStart,
-                                () -> login(settings, member),
+                                () -> loginInterceptor(settings, member),
                                 clusterSetup(settings, member, isFirstStart),
                                 socket ->
                                         log.recordsTransactions()
-                                                ? tapped(socket, network, log)
+                                                ? tapConnection(socket, network, log)
                                                 : socket,
                                 later)),
                 List.of(),
@@ -198,14 +198,14 @@ public abstract class NativeServer {
     }
 
     /// A command that runs some shell scripts and then execs the server.
-    private static NativeCommand after(
+    private static NativeCommand commandAfterScripts(
             Stream<String> scripts,
             ServerInstallation installation,
             List<String> words,
             Map<String, String> environment) {
         return scripts.reduce((one, other) -> one + "\n" + other)
                 .map(script ->
-                        shell(
+                        shellCommand(
                                 installation,
                                 script + "\nexec " + ShellWords.joined(words),
                                 environment))
@@ -213,14 +213,14 @@ public abstract class NativeServer {
                         () -> new NativeCommand(words, environment, List.of(installation.home())));
     }
 
-    private static NativeCommand shell(
+    private static NativeCommand shellCommand(
             ServerInstallation installation, String script, Map<String, String> environment) {
         return new NativeCommand(
                 List.of("/bin/sh", "-c", script), environment, List.of(installation.home()));
     }
 
     /// Settings in the order given, as alternating names and values.
-    static Map<String, String> ordered(String... namesAndValues) {
+    static Map<String, String> orderedSettings(String... namesAndValues) {
         var settings = new LinkedHashMap<String, String>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             settings.put(namesAndValues[i], namesAndValues[i + 1]);
@@ -238,7 +238,7 @@ public abstract class NativeServer {
     }
 
     /// The name of the host with an address.
-    static String name(Sockets network, int address) {
-        return Objects.requireNonNullElse(network.name(address), Address.text(address));
+    static String hostName(Sockets network, int address) {
+        return Objects.requireNonNullElse(network.name(address), Address.format(address));
     }
 }

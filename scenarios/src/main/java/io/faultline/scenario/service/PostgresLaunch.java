@@ -16,9 +16,9 @@ import java.util.Optional;
 /// several hosts, the first is the primary and the others are streaming standbys.
 final class PostgresLaunch extends NativeServer {
     /// The first release with `recovery_init_sync_method`, and the first with `STRATEGY`.
-    private static final int SYNCFS = 14;
+    private static final int FIRST_VERSION_WITH_SYNCFS = 14;
 
-    private static final int STRATEGY = 15;
+    private static final int FIRST_VERSION_WITH_STRATEGY = 15;
 
     private static final String CONFIGURATION = "/etc/postgresql.conf";
     private static final String CONFIG_FILE = "config_file";
@@ -35,7 +35,7 @@ final class PostgresLaunch extends NativeServer {
     @Override
     Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         var settings =
-                ordered(
+                orderedSettings(
                         "listen_addresses",
                         ALL_ADDRESSES,
                         "unix_socket_directories",
@@ -52,7 +52,7 @@ final class PostgresLaunch extends NativeServer {
                         "100",
                         "jit",
                         "off");
-        if (installation.major() >= SYNCFS) {
+        if (installation.majorVersion() >= FIRST_VERSION_WITH_SYNCFS) {
             settings.put("recovery_init_sync_method", "syncfs");
         }
         if (hosts.size() > 1) {
@@ -66,10 +66,10 @@ final class PostgresLaunch extends NativeServer {
     /// All hosts have the same initial data, so a standby needs no base backup. A promotion deletes
     /// the signal file permanently.
     @Override
-    Optional<String> join(ServerInstallation installation, Member member) {
+    Optional<String> joinScript(ServerInstallation installation, Member member) {
         return Optional.of(
                         "cd %s; test -e standby.created || { : > standby.signal; sync; : > standby.created; sync; }"
-                                .formatted(DATA))
+                                .formatted(DATA_DIRECTORY))
                 .filter(_ -> !member.isFirst());
     }
 
@@ -80,7 +80,7 @@ final class PostgresLaunch extends NativeServer {
 
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
-        return withOptions(installation, Map.of(CONFIG_FILE, CONFIGURATION), "-D", DATA);
+        return withOptions(installation, Map.of(CONFIG_FILE, CONFIGURATION), "-D", DATA_DIRECTORY);
     }
 
     /// The settings follow the file that `initdb` has written. On the command line, they would
@@ -92,7 +92,7 @@ final class PostgresLaunch extends NativeServer {
                         "include "
                                 + quoted(
                                         settings.getOrDefault(
-                                                CONFIG_FILE, DATA + "/postgresql.conf"))
+                                                CONFIG_FILE, DATA_DIRECTORY + "/postgresql.conf"))
                                 + "\n");
         settings.forEach((name, value) -> {
             if (!name.equals(CONFIG_FILE)) {
@@ -111,9 +111,12 @@ final class PostgresLaunch extends NativeServer {
 
     /// The user's script runs in `template1`, so that every database has its result.
     @Override
-    Optional<String> setup(
+    Optional<String> setupScript(
             ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
-        var copy = installation.major() >= STRATEGY ? " STRATEGY FILE_COPY" : "";
+        var copy =
+                installation.majorVersion() >= FIRST_VERSION_WITH_STRATEGY
+                        ? " STRATEGY FILE_COPY"
+                        : "";
         var steps = new ArrayList<String>();
         if (hasInitScript) {
             steps.addAll(
@@ -127,7 +130,7 @@ final class PostgresLaunch extends NativeServer {
                             "-c",
                             "CREATE DATABASE postgres" + copy));
         }
-        PostgresLogin.SPARES.forEach(
+        PostgresLogin.SPARE_DATABASES.forEach(
                 spare -> steps.addAll(List.of("-c", "CREATE DATABASE " + spare + copy)));
         return Optional.of(
                 """
@@ -142,18 +145,19 @@ final class PostgresLaunch extends NativeServer {
                 wait $!
                 """
                         .formatted(
-                                installation.tool("initdb"),
-                                DATA,
-                                ShellWords.joined(withOptions(installation, settings, "-D", DATA)),
-                                installation.tool("pg_isready"),
-                                installation.tool("psql"),
+                                installation.quotedToolPath("initdb"),
+                                DATA_DIRECTORY,
+                                ShellWords.joined(
+                                        withOptions(installation, settings, "-D", DATA_DIRECTORY)),
+                                installation.quotedToolPath("pg_isready"),
+                                installation.quotedToolPath("psql"),
                                 ShellWords.joined(steps)));
     }
 
     /// The server refuses to start if a power failure has left its lock file empty.
     @Override
-    Optional<String> repair(ServerInstallation installation, Map<String, String> settings) {
-        return Optional.of("rm -f " + DATA + "/postmaster.pid");
+    Optional<String> repairScript(ServerInstallation installation, Map<String, String> settings) {
+        return Optional.of("rm -f " + DATA_DIRECTORY + "/postmaster.pid");
     }
 
     /// A fast shutdown, as in the official container image.
@@ -163,18 +167,18 @@ final class PostgresLaunch extends NativeServer {
     }
 
     @Override
-    LoginInterceptor login(Map<String, String> settings, Member member) {
+    LoginInterceptor loginInterceptor(Map<String, String> settings, Member member) {
         return new PostgresLogin(member.hasSuperusers());
     }
 
     @Override
-    TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
+    TcpCalls tapConnection(TcpCalls socket, Sockets network, RequestLog log) {
         return new PostgresTap(
                 socket,
                 new PostgresSession(
-                        name(network, network.address()),
-                        name(network, socket.remote().host()),
-                        socket.remote().port(),
+                        hostName(network, network.address()),
+                        hostName(network, socket.remoteAddress().host()),
+                        socket.remoteAddress().port(),
                         log::add));
     }
 }

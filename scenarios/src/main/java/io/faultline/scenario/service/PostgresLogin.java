@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 /// of PostgreSQL's manual.
 final class PostgresLogin implements LoginInterceptor {
     /// Copies of `template1` in the data directory. Renaming one is much faster than a new copy.
-    static final List<String> SPARES =
+    static final List<String> SPARE_DATABASES =
             List.of("faultline_spare_1", "faultline_spare_2", "faultline_spare_3");
 
     private static final String ADMINISTRATOR = "postgres";
     private static final int PROTOCOL = 3;
     private static final int SSL_REQUEST = 80_877_103;
     private static final int GSS_REQUEST = 80_877_104;
-    private static final int HEADER = 8;
+    private static final int HEADER_BYTES = 8;
 
     /// `MAX_STARTUP_PACKET_LENGTH`.
-    private static final int LONGEST = 10_000;
+    private static final int MAX_STARTUP_PACKET_LENGTH = 10_000;
 
     /// SQLSTATE prefixes to ignore: a name already exists or does not exist, or the server is a
     /// read-only standby, which gets its roles and databases from the primary.
-    private static final List<String> HARMLESS = List.of("42", "3D", "25006");
+    private static final List<String> HARMLESS_SQLSTATES = List.of("42", "3D", "25006");
 
     private final boolean createsSuperusers;
 
@@ -39,7 +39,7 @@ final class PostgresLogin implements LoginInterceptor {
 
     @Override
     public Optional<Step> next(byte[] received) {
-        if (received.length < HEADER) {
+        if (received.length < HEADER_BYTES) {
             return Optional.empty();
         }
         var message = ByteBuffer.wrap(received);
@@ -47,9 +47,15 @@ final class PostgresLogin implements LoginInterceptor {
         int code = message.getInt();
         if (code == SSL_REQUEST || code == GSS_REQUEST) {
             return Optional.of(
-                    new Step(HEADER, Arrays.copyOf(received, HEADER), Optional.empty(), false));
+                    new Step(
+                            HEADER_BYTES,
+                            Arrays.copyOf(received, HEADER_BYTES),
+                            Optional.empty(),
+                            false));
         }
-        if (code >>> Short.SIZE != PROTOCOL || length < HEADER || length > LONGEST) {
+        if (code >>> Short.SIZE != PROTOCOL
+                || length < HEADER_BYTES
+                || length > MAX_STARTUP_PACKET_LENGTH) {
             return Optional.of(Step.last(received));
         }
         return received.length < length
@@ -59,7 +65,7 @@ final class PostgresLogin implements LoginInterceptor {
 
     private Optional<Provision> account(byte[] received, int length) {
         var words =
-                new String(received, HEADER, length - HEADER, StandardCharsets.UTF_8)
+                new String(received, HEADER_BYTES, length - HEADER_BYTES, StandardCharsets.UTF_8)
                         .split("\0", -1);
         var parameters = new HashMap<String, String>();
         for (int i = 0; i + 1 < words.length; i += 2) {
@@ -94,7 +100,7 @@ final class PostgresLogin implements LoginInterceptor {
                                                     + " LOGIN IN ROLE pg_read_all_data,"
                                                     + " pg_write_all_data",
                                             role + " LOGIN"));
-            SPARES.forEach(spare ->
+            SPARE_DATABASES.forEach(spare ->
                     queries.add(
                             "ALTER DATABASE " + spare + " RENAME TO " + quoted(database) + owner));
             queries.add(
@@ -170,7 +176,8 @@ final class PostgresLogin implements LoginInterceptor {
             var body = new String(error, StandardCharsets.ISO_8859_1).substring(1 + Integer.BYTES);
             return Stream.of(body.split("\0"))
                     .anyMatch(field ->
-                            HARMLESS.stream().anyMatch(state -> field.startsWith("C" + state)));
+                            HARMLESS_SQLSTATES.stream()
+                                    .anyMatch(state -> field.startsWith("C" + state)));
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /// manual.
 final class PostgresSession {
 
-    private static final int MOST_STATEMENTS = 1000;
+    private static final int MAX_STATEMENTS = 1000;
 
     private enum Kind {
         /// It may consist of several statements, and ends with `ReadyForQuery`.
@@ -48,11 +48,11 @@ final class PostgresSession {
 
     private final Queue<Request> pending = new ArrayDeque<>();
     private final List<Statement> statements = new ArrayList<>();
-    private List<String> returned = List.of();
+    private List<String> firstRowValues = List.of();
     private boolean hasFailed;
 
     /// Whether the server has answered a part of the first pending request.
-    private boolean isAnswered;
+    private boolean isPartlyAnswered;
 
     PostgresSession(String host, String client, int port, Consumer<SqlTransaction> log) {
         this.port = port;
@@ -62,69 +62,72 @@ final class PostgresSession {
     }
 
     /// A message of the client.
-    void received(char type, ByteBuffer body) {
+    void onClientMessage(char type, ByteBuffer body) {
         switch (type) {
             case 'Q' ->
                     pending.add(
                             new Request(
                                     Kind.SIMPLE,
-                                    PostgresValues.string(body),
+                                    PostgresValues.readString(body),
                                     List.of(),
                                     List.of()));
             case 'P' ->
                     prepared.put(
-                            PostgresValues.string(body),
+                            PostgresValues.readString(body),
                             new Prepared(
-                                    PostgresValues.string(body),
-                                    PostgresValues.numbers(body, Integer.BYTES)));
-            case 'B' -> portals.put(PostgresValues.string(body), bound(body));
+                                    PostgresValues.readString(body),
+                                    PostgresValues.readNumbers(body, Integer.BYTES)));
+            case 'B' -> portals.put(PostgresValues.readString(body), parseBind(body));
             case 'E' ->
-                    pending.add(portals.getOrDefault(PostgresValues.string(body), Request.UNKNOWN));
+                    pending.add(
+                            portals.getOrDefault(PostgresValues.readString(body), Request.UNKNOWN));
             case 'C' ->
-                    (body.get() == 'S' ? prepared : portals).remove(PostgresValues.string(body));
+                    (body.get() == 'S' ? prepared : portals)
+                            .remove(PostgresValues.readString(body));
             case 'S', 'F' -> pending.add(Request.SYNC);
             default -> {}
         }
     }
 
-    private Request bound(ByteBuffer body) {
+    private Request parseBind(ByteBuffer body) {
         var statement =
-                prepared.getOrDefault(PostgresValues.string(body), new Prepared("", List.of()));
-        var formats = PostgresValues.numbers(body, Short.BYTES);
-        var parameters = PostgresValues.values(body, formats, statement.types);
+                prepared.getOrDefault(PostgresValues.readString(body), new Prepared("", List.of()));
+        var formats = PostgresValues.readNumbers(body, Short.BYTES);
+        var parameters = PostgresValues.readValues(body, formats, statement.types);
         return new Request(
                 Kind.EXTENDED,
                 statement.text,
                 parameters,
-                PostgresValues.numbers(body, Short.BYTES));
+                PostgresValues.readNumbers(body, Short.BYTES));
     }
 
     /// A message of the server.
-    void sent(char type, ByteBuffer body, SimTime now) {
+    void onServerMessage(char type, ByteBuffer body, SimTime now) {
         if (pending.isEmpty()) {
             return;
         }
         switch (type) {
             case 'D' -> {
-                if (returned.isEmpty()) {
-                    returned = PostgresValues.values(body, pending.element().formats, List.of());
+                if (firstRowValues.isEmpty()) {
+                    firstRowValues =
+                            PostgresValues.readValues(body, pending.element().formats, List.of());
                 }
             }
-            case 'C' -> complete(PostgresValues.string(body), now);
-            case 'I', 's' -> complete("", now);
+            case 'C' -> onCommandComplete(PostgresValues.readString(body), now);
+            case 'I', 's' -> onCommandComplete("", now);
             case 'E' -> {
                 hasFailed = true;
-                add(take(), message(body), true, now);
+                add(takeAnsweredRequest(), errorMessage(body), true, now);
             }
-            case 'Z' -> ready((char) body.get(), now);
+            case 'Z' -> onReadyForQuery((char) body.get(), now);
             default -> {}
         }
     }
 
-    private static String message(ByteBuffer error) {
+    private static String errorMessage(ByteBuffer error) {
         while (error.hasRemaining()) {
             byte field = error.get();
-            var value = PostgresValues.string(error);
+            var value = PostgresValues.readString(error);
             if (field == 'M') {
                 return value;
             }
@@ -133,42 +136,47 @@ final class PostgresSession {
     }
 
     /// The request that the server has just answered.
-    private Request take() {
-        isAnswered = pending.element().kind != Kind.EXTENDED;
-        return isAnswered ? pending.element() : pending.remove();
+    private Request takeAnsweredRequest() {
+        isPartlyAnswered = pending.element().kind != Kind.EXTENDED;
+        return isPartlyAnswered ? pending.element() : pending.remove();
     }
 
-    private void complete(String tag, SimTime now) {
-        var request = take();
+    private void onCommandComplete(String tag, SimTime now) {
+        var request = takeAnsweredRequest();
         if ("COMMIT".equals(tag)) {
-            end(Ending.COMMITTED, now);
+            endTransaction(Ending.COMMITTED, now);
         } else if (!tag.isEmpty() && !"BEGIN".equals(tag) && !"ROLLBACK".equals(tag)) {
             add(request, tag, false, now);
         }
         // ROLLBACK also answers ROLLBACK TO SAVEPOINT, and the COMMIT of a failed transaction.
         hasFailed |= "ROLLBACK".equals(tag);
-        returned = List.of();
+        firstRowValues = List.of();
     }
 
     private void add(Request request, String result, boolean isError, SimTime now) {
-        if (statements.size() < MOST_STATEMENTS) {
+        if (statements.size() < MAX_STATEMENTS) {
             statements.add(
                     new Statement(
-                            now, request.text, request.parameters, returned, result, isError));
+                            now,
+                            request.text,
+                            request.parameters,
+                            firstRowValues,
+                            result,
+                            isError));
         }
-        returned = List.of();
+        firstRowValues = List.of();
     }
 
     /// @param status `I` outside a transaction, `T` in one, and `E` in one that has failed
-    private void ready(char status, SimTime now) {
+    private void onReadyForQuery(char status, SimTime now) {
         // After an error, the server skips all requests up to the next Sync.
         var request = pending.poll();
         while (request != null && request.kind == Kind.EXTENDED) {
             request = pending.poll();
         }
-        isAnswered = false;
+        isPartlyAnswered = false;
         if (status == 'I') {
-            end(hasFailed ? Ending.ROLLED_BACK : Ending.COMMITTED, now);
+            endTransaction(hasFailed ? Ending.ROLLED_BACK : Ending.COMMITTED, now);
         }
         hasFailed = status == 'E';
     }
@@ -176,14 +184,14 @@ final class PostgresSession {
     /// The server has closed the connection, or has ended.
     void close(SimTime now) {
         pending.stream()
-                .skip(isAnswered ? 1 : 0)
+                .skip(isPartlyAnswered ? 1 : 0)
                 .filter(it -> it.kind != Kind.SYNC)
                 .forEach(it -> add(it, "", false, now));
         pending.clear();
-        end(Ending.DISCONNECTED, now);
+        endTransaction(Ending.DISCONNECTED, now);
     }
 
-    private void end(Ending ending, SimTime now) {
+    private void endTransaction(Ending ending, SimTime now) {
         if (!statements.isEmpty()) {
             log.accept(new SqlTransaction(host, client, port, statements, now, ending));
             statements.clear();

@@ -15,13 +15,13 @@ final class PostgresTap extends ForwardingSocket {
     private final PostgresSession session;
     private final PostgresFrames received;
     private final PostgresFrames sent;
-    private boolean isReadable = true;
+    private boolean isParseable = true;
 
     PostgresTap(TcpCalls socket, PostgresSession session) {
         super(socket);
         this.session = session;
-        sent = PostgresFrames.ofServer((type, body) -> session.sent(type, body, now()));
-        received = PostgresFrames.ofClient(session::received, sent::skipByte);
+        sent = PostgresFrames.ofServer((type, body) -> session.onServerMessage(type, body, now()));
+        received = PostgresFrames.ofClient(session::onClientMessage, sent::skipByte);
     }
 
     private static SimTime now() {
@@ -31,7 +31,7 @@ final class PostgresTap extends ForwardingSocket {
     @Override
     public int read(byte[] to, int offset, int length) {
         int count = super.read(to, offset, length);
-        show(received, to, offset, count);
+        feed(received, to, offset, count);
         return count;
     }
 
@@ -39,23 +39,23 @@ final class PostgresTap extends ForwardingSocket {
     @Override
     public int write(byte[] from, int offset, int length) {
         int count = super.write(from, offset, length);
-        show(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
+        feed(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
         return count;
     }
 
-    private void show(PostgresFrames frames, byte[] bytes, int offset, int count) {
+    private void feed(PostgresFrames frames, byte[] bytes, int offset, int count) {
         try {
-            if (isReadable && count > 0) {
+            if (isParseable && count > 0) {
                 frames.add(bytes, offset, count);
             }
         } catch (BufferUnderflowException | IllegalArgumentException _) {
-            isReadable = false; // The connection is encrypted, or violates the protocol.
+            isParseable = false; // The connection is encrypted, or violates the protocol.
         }
     }
 
     @Override
     public void close() {
-        if (isReadable && Kronos.isInRun()) {
+        if (isParseable && Kronos.isInRun()) {
             session.close(now());
         }
         super.close();

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 final class Provisioner {
     private final Sockets network;
     private final int port;
-    private final Consumer<Runnable> later;
-    private final Set<LoginInterceptor.Provision> made = new HashSet<>();
-    private final Deque<Order> orders = new ArrayDeque<>();
+    private final Consumer<Runnable> scheduler;
+    private final Set<LoginInterceptor.Provision> completedProvisions = new HashSet<>();
+    private final Deque<Order> pendingOrders = new ArrayDeque<>();
     private final ByteArrayOutputStream response = new ByteArrayOutputStream();
 
     /// The connection for the first order; null if there is no order.
@@ -31,26 +31,26 @@ final class Provisioner {
     private ByteBuffer request;
 
     private record Order(
-            LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> finished) {}
+            LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> callback) {}
 
-    Provisioner(Sockets network, int port, Consumer<Runnable> later) {
+    Provisioner(Sockets network, int port, Consumer<Runnable> scheduler) {
         this.network = network;
         this.port = port;
-        this.later = later;
+        this.scheduler = scheduler;
     }
 
-    boolean hasMade(LoginInterceptor.Provision provision) {
-        return made.contains(provision);
+    boolean isProvisioned(LoginInterceptor.Provision provision) {
+        return completedProvisions.contains(provision);
     }
 
     /// Whether an accepted connection is the current administrator session.
     boolean owns(TcpCalls accepted) {
-        return session != null && session.local().equals(accepted.remote());
+        return session != null && session.localAddress().equals(accepted.remoteAddress());
     }
 
     /// @param finished receives the refusal, if there is one, in a later event
-    void make(LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> finished) {
-        orders.add(new Order(provision, finished));
+    void provision(LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> finished) {
+        pendingOrders.add(new Order(provision, finished));
         if (session == null) {
             connect();
         }
@@ -58,13 +58,13 @@ final class Provisioner {
 
     private void connect() {
         response.reset();
-        request = ByteBuffer.wrap(orders.getFirst().provision.request());
+        request = ByteBuffer.wrap(pendingOrders.getFirst().provision.request());
         session = network.tcp();
-        session.watch(() -> later.accept(this::converse));
+        session.addReadinessListener(() -> scheduler.accept(this::exchangeMessages));
         session.connect(Address.LOOPBACK, port);
     }
 
-    private void converse() {
+    private void exchangeMessages() {
         if (session == null) {
             return;
         }
@@ -79,7 +79,7 @@ final class Provisioner {
             count = session.read(buffer, 0, buffer.length);
         }
         if (count != -Errno.EAGAIN
-                || orders.getFirst().provision.isAnswered(response.toByteArray())) {
+                || pendingOrders.getFirst().provision.isResponseComplete(response.toByteArray())) {
             finish();
         }
     }
@@ -87,22 +87,22 @@ final class Provisioner {
     private void finish() {
         session.close();
         session = null;
-        var first = orders.remove();
+        var first = pendingOrders.remove();
         var refusal = first.provision.refusal(response.toByteArray());
         if (refusal.isEmpty()) {
-            made.add(first.provision);
+            completedProvisions.add(first.provision);
         }
-        first.finished.accept(refusal);
-        while (!orders.isEmpty() && hasMade(orders.getFirst().provision)) {
-            orders.remove().finished.accept(Optional.empty());
+        first.callback.accept(refusal);
+        while (!pendingOrders.isEmpty() && isProvisioned(pendingOrders.getFirst().provision)) {
+            pendingOrders.remove().callback.accept(Optional.empty());
         }
-        if (!orders.isEmpty()) {
+        if (!pendingOrders.isEmpty()) {
             connect();
         }
     }
 
     void close() {
-        orders.clear();
+        pendingOrders.clear();
         if (session != null) {
             session.close();
             session = null;

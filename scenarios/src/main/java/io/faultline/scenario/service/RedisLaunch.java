@@ -19,9 +19,9 @@ final class RedisLaunch extends NativeServer {
     private static final String CONFIGURATION = "/etc/redis.conf";
 
     /// The settings with this prefix are those of Sentinel.
-    private static final String SENTINEL = "sentinel.";
+    private static final String SENTINEL_PREFIX = "sentinel.";
 
-    private static final String MONITOR = SENTINEL + "monitor";
+    private static final String MONITOR = SENTINEL_PREFIX + "monitor";
 
     RedisLaunch() {
         super(
@@ -36,7 +36,9 @@ final class RedisLaunch extends NativeServer {
 
     @Override
     Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
-        var settings = ordered("dir", DATA, "bind", ALL_ADDRESSES, "protected-mode", "no");
+        var settings =
+                orderedSettings(
+                        "dir", DATA_DIRECTORY, "bind", ALL_ADDRESSES, "protected-mode", "no");
         if (hosts.size() > 1) {
             var primary = hosts.getFirst() + " " + ServiceKind.REDIS.port();
             if (!host.equals(hosts.getFirst())) {
@@ -50,7 +52,7 @@ final class RedisLaunch extends NativeServer {
 
     /// Both programs rewrite their configuration files after a failover, so these are on the disk.
     @Override
-    Optional<String> join(ServerInstallation installation, Member member) {
+    Optional<String> joinScript(ServerInstallation installation, Member member) {
         return Optional.of(
                 """
                 for file in redis.conf sentinel.conf; do
@@ -58,7 +60,8 @@ final class RedisLaunch extends NativeServer {
                 done
                 %2$s %1$s/sentinel.conf --sentinel &\
                 """
-                        .formatted(DATA, ShellWords.quoted(installation.guestExecutable())));
+                        .formatted(
+                                DATA_DIRECTORY, ShellWords.quoted(installation.guestExecutable())));
     }
 
     /// The letter after the process id is `M` in the log of a master, and `S` in that of a replica.
@@ -74,7 +77,7 @@ final class RedisLaunch extends NativeServer {
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return List.of(
                 installation.guestExecutable(),
-                settings.containsKey(MONITOR) ? DATA + "/redis.conf" : CONFIGURATION);
+                settings.containsKey(MONITOR) ? DATA_DIRECTORY + "/redis.conf" : CONFIGURATION);
     }
 
     @Override
@@ -82,10 +85,13 @@ final class RedisLaunch extends NativeServer {
         var server = new StringBuilder();
         var sentinel = new StringBuilder("sentinel resolve-hostnames yes\n");
         settings.forEach((name, value) -> {
-            if (name.startsWith(SENTINEL) && !member.isAlone()) {
+            if (name.startsWith(SENTINEL_PREFIX) && !member.isAlone()) {
                 sentinel.append(
                         "sentinel %s %s %s\n"
-                                .formatted(name.substring(SENTINEL.length()), "mymaster", value));
+                                .formatted(
+                                        name.substring(SENTINEL_PREFIX.length()),
+                                        "mymaster",
+                                        value));
             } else {
                 server.append("%s %s\n".formatted(name, value.isEmpty() ? "\"\"" : value));
             }
@@ -102,9 +108,9 @@ final class RedisLaunch extends NativeServer {
     /// A power failure can leave zeros in the unsynced tail of the append-only file, on which the
     /// server refuses to start and names this tool.
     @Override
-    Optional<String> repair(ServerInstallation installation, Map<String, String> settings) {
+    Optional<String> repairScript(ServerInstallation installation, Map<String, String> settings) {
         var tool =
-                installation.tool(
+                installation.quotedToolPath(
                         installation
                                 .executable()
                                 .getFileName()
@@ -112,23 +118,23 @@ final class RedisLaunch extends NativeServer {
                                 .replace("server", "check-aof"));
         return Optional.of(
                         "for file in %1$s/*/*.manifest %1$s/*.aof; do test ! -f \"$file\" || echo y | %2$s --fix \"$file\"; done"
-                                .formatted(DATA, tool))
+                                .formatted(DATA_DIRECTORY, tool))
                 .filter(_ -> "yes".equalsIgnoreCase(settings.get("appendonly")));
     }
 
     @Override
-    LoginInterceptor login(Map<String, String> settings, Member member) {
+    LoginInterceptor loginInterceptor(Map<String, String> settings, Member member) {
         return Stream.of("requirepass", "user", "aclfile").anyMatch(settings::containsKey)
-                ? LoginInterceptor.UNCHANGED
+                ? LoginInterceptor.PASS_THROUGH
                 : new RedisLogin();
     }
 
     @Override
-    TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
+    TcpCalls tapConnection(TcpCalls socket, Sockets network, RequestLog log) {
         return new RedisTap(
                 socket,
-                name(network, network.address()),
-                name(network, socket.remote().host()),
+                hostName(network, network.address()),
+                hostName(network, socket.remoteAddress().host()),
                 log::add);
     }
 }

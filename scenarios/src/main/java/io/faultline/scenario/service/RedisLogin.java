@@ -12,14 +12,14 @@ import java.util.Set;
 /// the RESP specification.
 final class RedisLogin implements LoginInterceptor {
     /// The commands that clients send before they authenticate.
-    private static final Set<String> HANDSHAKE =
+    private static final Set<String> HANDSHAKE_COMMANDS =
             Set.of("AUTH", "HELLO", "CLIENT", "PING", "SELECT", "COMMAND");
 
-    private static final String END = "\r\n";
+    private static final String CRLF = "\r\n";
     private static final String DEFAULT_USER = "default";
 
     /// No command of a handshake is longer.
-    private static final int LONGEST = 1 << 16;
+    private static final int MAX_COMMAND_LENGTH = 1 << 16;
 
     private String text;
     private int position;
@@ -29,14 +29,14 @@ final class RedisLogin implements LoginInterceptor {
         text = new String(received, StandardCharsets.ISO_8859_1);
         position = 0;
         try {
-            var words = command();
+            var words = readCommand();
             if (words.isEmpty()) {
-                return received.length > LONGEST
+                return received.length > MAX_COMMAND_LENGTH
                         ? Optional.of(Step.last(received))
                         : Optional.empty();
             }
             return Optional.of(
-                    HANDSHAKE.contains(words.getFirst().toUpperCase(Locale.ROOT))
+                    HANDSHAKE_COMMANDS.contains(words.getFirst().toUpperCase(Locale.ROOT))
                             ? new Step(
                                     position, encode(asDefaultUser(words)), Optional.empty(), false)
                             : Step.last(received));
@@ -46,23 +46,23 @@ final class RedisLogin implements LoginInterceptor {
     }
 
     /// Parses the next command; empty if it is incomplete.
-    private List<String> command() {
+    private List<String> readCommand() {
         var words = new ArrayList<String>();
-        int count = length('*', 1);
+        int count = readLength('*', 1);
         while (words.size() < count) {
-            int length = length('$', 0);
-            if (length < 0 || length > text.length() - position - END.length()) {
+            int length = readLength('$', 0);
+            if (length < 0 || length > text.length() - position - CRLF.length()) {
                 return List.of();
             }
             words.add(text.substring(position, position + length));
-            position += length + END.length();
+            position += length + CRLF.length();
         }
         return words;
     }
 
     /// Parses a length prefix; -1 if its line is incomplete.
-    private int length(char type, int least) {
-        int end = text.indexOf(END, position);
+    private int readLength(char type, int least) {
+        int end = text.indexOf(CRLF, position);
         if (position < text.length() && text.charAt(position) != type) {
             throw new NumberFormatException();
         }
@@ -73,7 +73,7 @@ final class RedisLogin implements LoginInterceptor {
         if (length < least) {
             throw new NumberFormatException();
         }
-        position = end + END.length();
+        position = end + CRLF.length();
         return length;
     }
 
@@ -93,9 +93,9 @@ final class RedisLogin implements LoginInterceptor {
     }
 
     private static byte[] encode(List<String> words) {
-        var command = new StringBuilder("*").append(words.size()).append(END);
+        var command = new StringBuilder("*").append(words.size()).append(CRLF);
         words.forEach(word ->
-                command.append('$').append(word.length()).append(END).append(word).append(END));
+                command.append('$').append(word.length()).append(CRLF).append(word).append(CRLF));
         return command.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 }

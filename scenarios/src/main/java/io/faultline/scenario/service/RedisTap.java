@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 /// and changes no bytes.
 final class RedisTap extends ForwardingSocket {
     /// After these commands, replies no longer correspond to requests.
-    private static final Set<String> STREAMING =
+    private static final Set<String> STREAMING_COMMANDS =
             Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "SYNC", "PSYNC");
 
     /// Their arguments are credentials.
-    private static final Set<String> LOGINS = Set.of("AUTH", "HELLO");
+    private static final Set<String> LOGIN_COMMANDS = Set.of("AUTH", "HELLO");
 
     private final String host;
     private final String client;
@@ -32,21 +32,21 @@ final class RedisTap extends ForwardingSocket {
     private final Consumer<SqlTransaction> log;
     private final Queue<List<String>> pending = new ArrayDeque<>();
     private final RespValues received = new RespValues(it -> pending.add(it.words()));
-    private final RespValues sent = new RespValues(this::replied);
-    private boolean isReadable = true;
+    private final RespValues sent = new RespValues(this::onReply);
+    private boolean isParseable = true;
 
     RedisTap(TcpCalls socket, String host, String client, Consumer<SqlTransaction> log) {
         super(socket);
         this.host = host;
         this.client = client;
-        this.port = socket.remote().port();
+        this.port = socket.remoteAddress().port();
         this.log = log;
     }
 
     @Override
     public int read(byte[] to, int offset, int length) {
         int count = super.read(to, offset, length);
-        show(received, to, offset, count);
+        feed(received, to, offset, count);
         return count;
     }
 
@@ -54,26 +54,27 @@ final class RedisTap extends ForwardingSocket {
     @Override
     public int write(byte[] from, int offset, int length) {
         int count = super.write(from, offset, length);
-        show(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
+        feed(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
         return count;
     }
 
-    private void show(RespValues values, byte[] bytes, int offset, int count) {
+    private void feed(RespValues values, byte[] bytes, int offset, int count) {
         try {
-            if (isReadable && count > 0) {
+            if (isParseable && count > 0) {
                 values.add(bytes, offset, count);
             }
         } catch (IllegalArgumentException _) {
-            isReadable = false; // The connection is encrypted, or violates the protocol.
+            isParseable = false; // The connection is encrypted, or violates the protocol.
         }
     }
 
-    private void replied(RespValues.Value reply) {
-        if (isReadable && !pending.isEmpty()) {
+    private void onReply(RespValues.Value reply) {
+        if (isParseable && !pending.isEmpty()) {
             var command = pending.element();
-            isReadable =
+            isParseable =
                     command.isEmpty()
-                            || !STREAMING.contains(command.getFirst().toUpperCase(Locale.ROOT))
+                            || !STREAMING_COMMANDS.contains(
+                                            command.getFirst().toUpperCase(Locale.ROOT))
                                     && !"CLIENT REPLY"
                                             .equalsIgnoreCase(
                                                     String.join(
@@ -81,7 +82,7 @@ final class RedisTap extends ForwardingSocket {
                                                             command.subList(
                                                                     0,
                                                                     Math.min(2, command.size()))));
-            if (isReadable && reply.type() != '>') { // A push is no reply.
+            if (isParseable && reply.type() != '>') { // A push is no reply.
                 add(
                         pending.remove(),
                         reply.words().isEmpty() ? "(empty)" : String.join(" ", reply.words()),
@@ -91,7 +92,8 @@ final class RedisTap extends ForwardingSocket {
     }
 
     private void add(List<String> command, String result, boolean isError) {
-        if (!command.isEmpty() && !LOGINS.contains(command.getFirst().toUpperCase(Locale.ROOT))) {
+        if (!command.isEmpty()
+                && !LOGIN_COMMANDS.contains(command.getFirst().toUpperCase(Locale.ROOT))) {
             var now = new SimTime(Kronos.currentTime());
             var statement =
                     new Statement(
@@ -108,7 +110,7 @@ final class RedisTap extends ForwardingSocket {
 
     @Override
     public void close() {
-        if (isReadable && Kronos.isInRun()) {
+        if (isParseable && Kronos.isInRun()) {
             pending.forEach(it -> add(it, "", false));
             pending.clear();
         }

@@ -21,16 +21,16 @@ public record ServerInstallation(Path executable, String product, String version
     }
 
     /// Whether the version equals, or starts with, the given components, such as `17` or `8.0`.
-    public boolean is(String wanted) {
+    public boolean matchesVersion(String wanted) {
         return (version + ".").startsWith(wanted + ".");
     }
 
-    int major() {
+    int majorVersion() {
         return Integer.parseInt(version.substring(0, version.indexOf('.')));
     }
 
     /// The guest's name of another executable of this installation, quoted for a shell.
-    String tool(String name) {
+    String quotedToolPath(String name) {
         return ShellWords.quoted(guestName(executable.resolveSibling(name)));
     }
 
@@ -43,7 +43,7 @@ public record ServerInstallation(Path executable, String product, String version
     }
 
     private String guestName(Path real) {
-        return new Installations(List.of(home())).name(real);
+        return new Installations(List.of(home())).guestName(real);
     }
 
     @Override

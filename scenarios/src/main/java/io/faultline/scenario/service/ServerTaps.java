@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class ServerTaps {
     private ServerTaps() {}
 
-    public static Optional<SocketFilter.Factory> onPorts(List<Integer> exposed) {
+    public static Optional<SocketFilter.Factory> forExposedPorts(List<Integer> exposed) {
         return Stream.of(ServiceKind.POSTGRES, ServiceKind.REDIS)
                 .filter(it -> exposed.contains(it.port()))
                 .findFirst()
@@ -21,13 +21,13 @@ public final class ServerTaps {
                                         network,
                                         kind.port(),
                                         false,
-                                        () -> LoginInterceptor.UNCHANGED,
+                                        () -> LoginInterceptor.PASS_THROUGH,
                                         List.of(),
                                         socket ->
                                                 log.recordsTransactions()
                                                         ? kind.nativeServer()
                                                                 .orElseThrow()
-                                                                .tapped(socket, network, log)
+                                                                .tapConnection(socket, network, log)
                                                         : socket,
                                         later));
     }

@@ -90,7 +90,7 @@ public enum ServiceKind {
     }
 
     /// The client library of the same release as [#KAFKA], as `group:artifact:version`.
-    public static String kafkaClients() {
+    public static String kafkaClientsCoordinates() {
         return "org.apache.kafka:kafka-clients:" + version("kafka");
     }
 
@@ -100,12 +100,12 @@ public enum ServiceKind {
     }
 
     /// The client library for [#MONGODB], as `group:artifact:version`.
-    public static String mongoDbDriver() {
+    public static String mongoDbDriverCoordinates() {
         return library("org.mongodb", "mongodb-driver-sync");
     }
 
     /// The JDBC driver as `group:artifact:version`, if the service is a SQL database.
-    public Optional<String> jdbcDriver() {
+    public Optional<String> jdbcDriverCoordinates() {
         return switch (this) {
             case POSTGRES -> Optional.of("org.postgresql:postgresql:" + version("pgjdbc"));
             case MARIADB -> Optional.of(library("org.mariadb.jdbc", "mariadb-java-client"));

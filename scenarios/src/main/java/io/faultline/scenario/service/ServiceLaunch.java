@@ -32,7 +32,7 @@ public record ServiceLaunch(
     }
 
     /// Settings as lines of a properties file, in which the last value of a key wins.
-    static String lines(Map<String, String> settings) {
+    static String formatProperties(Map<String, String> settings) {
         var properties = new Properties();
         properties.putAll(settings);
         var text = new ByteArrayOutputStream();

@@ -7,7 +7,7 @@ import java.util.Map;
 /// service. `docs/guide/services.md` gives the reason for each setting.
 final class ZooKeeperLaunch {
 
-    private static final String FILE = "zoo.cfg";
+    private static final String CONFIG_FILE = "zoo.cfg";
 
     private ZooKeeperLaunch() {}
 
@@ -29,7 +29,7 @@ final class ZooKeeperLaunch {
         }
         return new ServiceLaunch(
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                List.of(FILE),
+                List.of(CONFIG_FILE),
                 Map.of(
                         ServiceLaunch.LOG_LEVEL,
                         "error",
@@ -38,8 +38,8 @@ final class ZooKeeperLaunch {
                         "zookeeper.snapshot.trust.empty",
                         "true"),
                 Map.of(
-                        FILE,
-                        settings + ServiceLaunch.lines(overrides),
+                        CONFIG_FILE,
+                        settings + ServiceLaunch.formatProperties(overrides),
                         "data/myid",
                         Integer.toString(hosts.indexOf(host) + 1)));
     }

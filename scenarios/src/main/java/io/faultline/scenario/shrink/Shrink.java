@@ -128,7 +128,7 @@ public final class Shrink {
         if (reduced.signature().isClean()) {
             return Optional.empty();
         }
-        SimulationRunner.of(scenario).expectSeries();
+        SimulationRunner.of(scenario).expectManyRuns();
         new Shrink(reduced).shrink();
         return Optional.of(
                 new Shrunk(
@@ -143,7 +143,7 @@ public final class Shrink {
 
     private void shrink() {
         if (isBlackBox) {
-            reduced.leaveDefaultsOut(
+            reduced.removeDefaults(
                     path -> isSetting(path) && !path.equals(SEED) && !selectsCode(path));
         }
         repeat(() -> {
@@ -195,7 +195,7 @@ public final class Shrink {
     }
 
     private boolean take(Draft candidate) {
-        return reduced.take(candidate);
+        return reduced.tryAccept(candidate);
     }
 
     /// Leaves out all faults of a kind.

@@ -30,7 +30,7 @@ public record ShrinkPage(ShrinkReport report) {
 
     public static final String NAME = "shrunk.html";
 
-    private static final String NOTHING = "–";
+    private static final String EMPTY_CELL = "–";
 
     String html() {
         var shrunk = report.shrunk();
@@ -46,8 +46,8 @@ public record ShrinkPage(ShrinkReport report) {
                                     name,
                                     shrunk.signature().text())
                             .write(new LinkedHashMap<>(), html);
-                    CampaignHtml.section("Size", html);
-                    table("", report.rows(), html);
+                    CampaignHtml.writeSectionHeading("Size", html);
+                    writeTable("", report.rows(), html);
                     html.write(
                             "<p class=\"note\">%s</p>",
                             "Found in "
@@ -57,51 +57,51 @@ public record ShrinkPage(ShrinkReport report) {
                                             : "; the time budget ran out, so the scenario may not"
                                                     + " be minimal."));
                     html.raw("\n");
-                    smallest(html);
-                    leftOut(html);
+                    writeMinimalScenario(html);
+                    writeRemovedParts(html);
                 });
     }
 
-    private void smallest(Html html) {
-        CampaignHtml.section("Smallest scenario", html);
+    private void writeMinimalScenario(Html html) {
+        CampaignHtml.writeSectionHeading("Smallest scenario", html);
         html.raw("<div class=\"card\">");
-        CampaignHtml.text("Smallest scenario", report.yaml(), html);
+        CampaignHtml.writeCopyableText("Smallest scenario", report.yaml(), html);
         html.raw("<p>The scenario is saved as <code>shrunk.yaml</code> next to this report. ");
         html.raw("Run it from that directory:</p>\n");
-        CampaignHtml.command("Run", "faultline run shrunk.yaml", html);
+        CampaignHtml.writeCommand("Run", "faultline run shrunk.yaml", html);
         html.raw("<details><summary>As a JUnit test</summary>");
-        CampaignHtml.text("Test", report.test(), html);
+        CampaignHtml.writeCopyableText("Test", report.test(), html);
         html.raw("</details></div>\n");
     }
 
-    private void leftOut(Html html) {
+    private void writeRemovedParts(Html html) {
         var before = report.shrunk().original();
         var after = report.shrunk().scenario();
-        CampaignHtml.section("Removed", html);
+        CampaignHtml.writeSectionHeading("Removed", html);
         var struck =
-                compared(
+                differenceRows(
                         counts(before.faults().stream().map(fault -> Kind.name(fault.fault()))),
                         counts(after.faults().stream().map(fault -> Kind.name(fault.fault()))),
                         "0");
         var scripted =
-                compared(
+                differenceRows(
                         counts(before.script().stream().map(action -> Kind.name(action.action()))),
                         counts(after.script().stream().map(action -> Kind.name(action.action()))),
                         "0");
-        var settings = compared(settings(before), settings(after), NOTHING);
+        var settings = differenceRows(settings(before), settings(after), EMPTY_CELL);
         if (struck.isEmpty() && scripted.isEmpty() && settings.isEmpty()) {
             html.raw("<div class=\"card\"><p>Nothing could be removed.</p></div>\n");
         }
-        table("Faults", struck, html);
-        table("Scripted actions", scripted, html);
-        table("Settings (those not needed show their defaults)", settings, html);
+        writeTable("Faults", struck, html);
+        writeTable("Scripted actions", scripted, html);
+        writeTable("Settings (those not needed show their defaults)", settings, html);
         html.raw("<div class=\"card\"><details><summary>Original scenario, with every default ");
         html.raw("spelled out</summary>");
-        CampaignHtml.text("Original scenario", ScenarioWriter.write(before), html);
+        CampaignHtml.writeCopyableText("Original scenario", ScenarioWriter.write(before), html);
         html.raw("</details></div>\n");
     }
 
-    private static void table(String title, List<Row> rows, Html html) {
+    private static void writeTable(String title, List<Row> rows, Html html) {
         if (rows.isEmpty()) {
             return;
         }
@@ -109,17 +109,17 @@ public record ShrinkPage(ShrinkReport report) {
         if (!title.isEmpty()) {
             html.element("h3", title);
         }
-        var table = html.table("numbers", rows).text("").numbers("Before", "Needed");
-        table.rows(row -> {
+        var table = html.table("numbers", rows).textColumns("").numberColumns("Before", "Needed");
+        table.writeRows(row -> {
             html.element("td", row.label());
-            html.number("Before", row.before());
-            html.number("Needed", row.after());
+            html.numberCell("Before", row.before());
+            html.numberCell("Needed", row.after());
         });
         html.raw("</div>\n");
     }
 
     /// One row for each entry that differs between before and after.
-    private static List<Row> compared(
+    private static List<Row> differenceRows(
             SequencedMap<String, String> before, SequencedMap<String, String> after, String none) {
         var rows = new ArrayList<Row>();
         Stream.concat(before.keySet().stream(), after.keySet().stream())

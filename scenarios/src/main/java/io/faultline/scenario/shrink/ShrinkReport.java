@@ -47,7 +47,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                         shrunk.signature(),
                         shrunk.original().name(),
                         shrunk.original().seed(),
-                        ScenarioPathRewriter.into(folder, shrunk.yaml()));
+                        ScenarioPathRewriter.toRelative(folder, shrunk.yaml()));
     }
 
     /// Writes the scenario file, the test, and the comparison as a text and as a page.
@@ -130,7 +130,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                 }
                 """;
         var indented =
-                ScenarioPathRewriter.into(Path.of(""), shrunk.yaml())
+                ScenarioPathRewriter.toRelative(Path.of(""), shrunk.yaml())
                         .lines()
                         .map(line -> "            " + escaped(line) + "\n")
                         .reduce("", String::concat);
@@ -214,7 +214,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                 .with("needed", needed())
                 .with("yaml", yaml())
                 .with("test", test())
-                .text();
+                .toIndentedJson();
     }
 
     private static JsonObject json(Row row) {

@@ -36,11 +36,11 @@ final class ShrinkState {
 
     private final LocalEngine engine;
     private final int jobs;
-    private final List<Path> left;
-    private final BooleanSupplier over;
-    private final Signature original;
-    private final Optional<String> guilty;
-    private final Set<String> refused = new HashSet<>();
+    private final List<Path> protectedPaths;
+    private final BooleanSupplier budgetExhausted;
+    private final Signature originalSignature;
+    private final Optional<String> violatedCheck;
+    private final Set<String> triedCandidates = new HashSet<>();
     private Draft draft;
     private Scenario scenario;
     private Run run;
@@ -55,26 +55,26 @@ final class ShrinkState {
     private record Trial(Draft draft, Scenario meant, Optional<FutureTask<Optional<Run>>> run) {}
 
     /// @param jobs the number of candidates that run in parallel
-    /// @param left the paths that must stay unmodified, with everything below them
-    /// @param over checked before each run: whether the time budget is used up
-    /// @throws IllegalArgumentException if one of the paths in `left` does not exist
+    /// @param protectedPaths the paths that must stay unmodified, with everything below them
+    /// @param budgetExhausted checked before each run: whether the time budget is used up
+    /// @throws IllegalArgumentException if one of the paths in `protectedPaths` does not exist
     ShrinkState(
             Scenario scenario,
             Run run,
             LocalEngine engine,
             int jobs,
-            List<Path> left,
-            BooleanSupplier over) {
+            List<Path> protectedPaths,
+            BooleanSupplier budgetExhausted) {
         this.engine = engine;
         this.jobs = jobs;
-        this.left = left;
-        this.over = over;
+        this.protectedPaths = protectedPaths;
+        this.budgetExhausted = budgetExhausted;
         this.scenario = scenario.withoutParams();
         this.draft = Draft.of(ScenarioWriter.write(this.scenario));
         this.run = run;
-        this.original = Signature.of(run);
-        this.guilty = Signature.first(run.result().verdict()).map(Judgement::name);
-        for (var path : left) {
+        this.originalSignature = Signature.of(run);
+        this.violatedCheck = Signature.first(run.result().verdict()).map(Judgement::name);
+        for (var path : protectedPaths) {
             if (draft.at(path).isEmpty()) {
                 throw new IllegalArgumentException(
                         "the path '%s' does not exist in %s%s"
@@ -123,7 +123,7 @@ final class ShrinkState {
     }
 
     /// Accepts a candidate if it preserves the failure, or only omits a default.
-    boolean take(Draft candidate) {
+    boolean tryAccept(Draft candidate) {
         return first(Stream.of(candidate)) == 0;
     }
 
@@ -137,9 +137,9 @@ final class ShrinkState {
             while (rest.hasNext() && trials.size() < jobs) {
                 trials.add(trial(rest.next()));
             }
-            make(trials.stream().flatMap(Optional::stream).flatMap(it -> it.run().stream()));
+            startRuns(trials.stream().flatMap(Optional::stream).flatMap(it -> it.run().stream()));
             for (int i = 0; i < trials.size() && complete; i++) {
-                if (trials.get(i).filter(this::isTaken).isPresent()) {
+                if (trials.get(i).filter(this::acceptIfValid).isPresent()) {
                     return from + i;
                 }
             }
@@ -148,23 +148,23 @@ final class ShrinkState {
     }
 
     /// Starts runs in parallel, the first one on the calling thread.
-    private static void make(Stream<FutureTask<Optional<Run>>> runs) {
+    private static void startRuns(Stream<FutureTask<Optional<Run>>> runs) {
         var all = runs.toList();
         all.stream().skip(1).forEach(run -> Thread.ofPlatform().name("shrink").start(run));
         all.stream().limit(1).forEach(FutureTask::run);
     }
 
     private Optional<Trial> trial(Draft candidate) {
-        return meaning(candidate)
+        return parseCandidate(candidate)
                 .map(meant -> {
-                    boolean isMade = !meant.equals(scenario) && !over.getAsBoolean();
-                    var run = new FutureTask<>(() -> attempt(meant));
+                    boolean isMade = !meant.equals(scenario) && !budgetExhausted.getAsBoolean();
+                    var run = new FutureTask<>(() -> runCandidate(meant));
                     return new Trial(candidate, meant, Optional.of(run).filter(_ -> isMade));
                 });
     }
 
     /// Runs a candidate; empty if the run throws without a result, which is a different failure.
-    private Optional<Run> attempt(Scenario changed) {
+    private Optional<Run> runCandidate(Scenario changed) {
         try {
             return run(changed, engine);
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError _) {
@@ -172,9 +172,9 @@ final class ShrinkState {
         }
     }
 
-    private boolean isTaken(Trial trial) {
+    private boolean acceptIfValid(Trial trial) {
         var text = trial.draft().yaml();
-        if (refused.contains(text)) {
+        if (triedCandidates.contains(text)) {
             return false; // An identical candidate was in the same batch.
         }
         if (!trial.meant().equals(scenario)) {
@@ -184,28 +184,28 @@ final class ShrinkState {
                 return false;
             }
             runs++;
-            if (again.filter(this::isTheSame).isEmpty()) {
-                refused.add(text);
+            if (again.filter(this::showsSameFailure).isEmpty()) {
+                triedCandidates.add(text);
                 return false;
             }
             run = again.get();
         }
         scenario = trial.meant();
         draft = trial.draft();
-        refused.add(text); // Prevents cycles.
+        triedCandidates.add(text); // Prevents cycles.
         return true;
     }
 
     /// Whether a run shows the original failure. With real programs, it suffices that the same
     /// check is violated: other violations, and their order, depend on thread scheduling.
-    private boolean isTheSame(Run again) {
-        return Signature.of(again).equals(original)
+    private boolean showsSameFailure(Run again) {
+        return Signature.of(again).equals(originalSignature)
                 || scenario.system().isBlackBox()
                         && again.failure().isEmpty()
                         && again.result().verdict().judgements().stream()
                                 .filter(judgement -> judgement.answer() == Answer.VIOLATED)
-                                .anyMatch(
-                                        judgement -> guilty.equals(Optional.of(judgement.name())));
+                                .anyMatch(judgement ->
+                                        violatedCheck.equals(Optional.of(judgement.name())));
     }
 
     private static <T> T result(FutureTask<T> run) {
@@ -220,11 +220,11 @@ final class ShrinkState {
     }
 
     /// Removes settings that equal their defaults, without running the scenario.
-    void leaveDefaultsOut(Predicate<Path> which) {
+    void removeDefaults(Predicate<Path> which) {
         for (var path : draft.paths()) {
             if (which.test(path) && draft.at(path).isPresent()) {
                 var shorter = draft.without(path);
-                if (meaning(shorter).filter(scenario::equals).isPresent()) {
+                if (parseCandidate(shorter).filter(scenario::equals).isPresent()) {
                     draft = shorter;
                 }
             }
@@ -233,31 +233,32 @@ final class ShrinkState {
 
     /// Parses a candidate; empty if it is invalid, changes something protected, or was tried
     /// before.
-    private Optional<Scenario> meaning(Draft candidate) {
+    private Optional<Scenario> parseCandidate(Draft candidate) {
         if (!complete
-                || left.stream().anyMatch(path -> !candidate.at(path).equals(draft.at(path)))) {
+                || protectedPaths.stream()
+                        .anyMatch(path -> !candidate.at(path).equals(draft.at(path)))) {
             return Optional.empty();
         }
         var text = candidate.yaml();
-        if (refused.contains(text)) {
+        if (triedCandidates.contains(text)) {
             return Optional.empty();
         }
         try {
             var meant = new ScenarioParser(Judge.VOCABULARY).parse(new Source("", text), Map.of());
-            if (meant.equals(scenario) || leavesPrograms(meant)) {
+            if (meant.equals(scenario) || keepsProgramsUnchanged(meant)) {
                 return Optional.of(meant);
             }
         } catch (ScenarioException _) {
             // An invalid candidate is rejected below.
         }
-        refused.add(text);
+        triedCandidates.add(text);
         return Optional.empty();
     }
 
     /// Whether a candidate keeps the programs and their environment unchanged. The file does not
     /// show what the programs need, and removing it would make the expectations fail for the wrong
     /// reason.
-    private boolean leavesPrograms(Scenario changed) {
+    private boolean keepsProgramsUnchanged(Scenario changed) {
         return !scenario.system().isBlackBox()
                 || changed.system().equals(scenario.system())
                         && changed.clients().equals(scenario.clients())

@@ -47,7 +47,7 @@ public record BuildManifest(List<Entry> files) {
 
     static final String NAME = "inputs.json";
 
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED_CHANGES = 3;
 
     /// One input file.
     ///
@@ -85,7 +85,7 @@ public record BuildManifest(List<Entry> files) {
                                     + code.name()
                                     + code.version().map(" in version %s"::formatted).orElse(""),
                             ImageStore.isPath(name)
-                                    ? shown(Path.of(name))
+                                    ? displayPath(Path.of(name))
                                     : name
                                             + image.digest()
                                                     .filter(it -> !name.endsWith(it))
@@ -95,25 +95,25 @@ public record BuildManifest(List<Entry> files) {
                 });
     }
 
-    private static String shown(Path file) {
+    private static String displayPath(Path file) {
         var here = Path.of("").toAbsolutePath();
         return (file.startsWith(here) ? here.relativize(file) : file).toString();
     }
 
     private static Stream<Entry> entries(ProgramInput input) {
-        var root = input.place();
+        var root = input.path();
         return Files.isDirectory(root)
-                ? below(root).stream().sorted().map(file -> entry(input, root, file))
+                ? filesUnder(root).stream().sorted().map(file -> entry(input, root, file))
                 : Stream.of(entry(input, root.getParent(), root));
     }
 
     private static Entry entry(ProgramInput input, Path root, Path file) {
-        return new Entry(input.role() + "/" + root.relativize(file), shown(file), hash(file));
+        return new Entry(input.role() + "/" + root.relativize(file), displayPath(file), hash(file));
     }
 
     /// A directory of a project may contain its repository and Faultline's own results, which
     /// change without the build changing.
-    private static List<Path> below(Path root) {
+    private static List<Path> filesUnder(Path root) {
         var found = new ArrayList<Path>();
         var visitor =
                 new SimpleFileVisitor<Path>() {
@@ -152,7 +152,7 @@ public record BuildManifest(List<Entry> files) {
 
     private static boolean hasResults(Path directory) {
         return Stream.of(CampaignDirectory.Kind.values())
-                .anyMatch(kind -> Files.exists(directory.resolve(kind.plan())));
+                .anyMatch(kind -> Files.exists(directory.resolve(kind.planFile())));
     }
 
     private static boolean isIndexOfResults(Path file) {
@@ -216,14 +216,14 @@ public record BuildManifest(List<Entry> files) {
     }
 
     /// The union of two manifests. If they differ, no single build matches the result.
-    public BuildManifest and(BuildManifest other) {
+    public BuildManifest union(BuildManifest other) {
         return new BuildManifest(
                 Stream.concat(files.stream(), other.files.stream()).distinct().toList());
     }
 
     /// Describes how a later build differs, as in `lib/server.jar has changed`; empty if it is the
     /// same build, even if its files have moved.
-    public Optional<String> changesIn(BuildManifest later) {
+    public Optional<String> describeChanges(BuildManifest later) {
         var changes = new LinkedHashMap<String, String>();
         var names = names();
         var laterNames = later.names();
@@ -240,9 +240,15 @@ public record BuildManifest(List<Entry> files) {
                                     ? " has changed"
                                     : " is no longer used"));
         }
-        var named = changes.values().stream().limit(NAMED).collect(Collectors.joining(", "));
-        var more = changes.size() > NAMED ? " (and " + (changes.size() - NAMED) + " more)" : "";
-        return Optional.of(Printable.of(named + more)).filter(_ -> !changes.isEmpty());
+        var named =
+                changes.values().stream()
+                        .limit(MAX_LISTED_CHANGES)
+                        .collect(Collectors.joining(", "));
+        var more =
+                changes.size() > MAX_LISTED_CHANGES
+                        ? " (and " + (changes.size() - MAX_LISTED_CHANGES) + " more)"
+                        : "";
+        return Optional.of(Printable.sanitize(named + more)).filter(_ -> !changes.isEmpty());
     }
 
     private Set<String> names() {

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// @param kind the type of campaign
 public record CampaignDirectory(Path path, Kind kind) {
 
-    static final String RUNS = "runs.ndjson";
+    static final String RUNS_FILE = "runs.ndjson";
 
     /// The type of a campaign, with the names of its files.
     public enum Kind {
@@ -58,42 +58,44 @@ public record CampaignDirectory(Path path, Kind kind) {
                 SweepPage.NAME),
         TUNE("plan.ndjson", "tune.json", "tuned.yaml", "tune.html");
 
-        private final String plan;
-        private final String results;
-        private final List<String> further;
+        private final String planFile;
+        private final String resultsFile;
+        private final List<String> otherReportFiles;
 
-        /// @param plan the file that specifies the runs
-        /// @param results the file that records how the campaign ended
-        /// @param further the other report files
-        Kind(String plan, String results, String... further) {
-            this.plan = plan;
-            this.results = results;
-            this.further = List.of(further);
+        /// @param planFile the file that specifies the runs
+        /// @param resultsFile the file that records how the campaign ended
+        /// @param otherReportFiles the other report files
+        Kind(String planFile, String resultsFile, String... otherReportFiles) {
+            this.planFile = planFile;
+            this.resultsFile = resultsFile;
+            this.otherReportFiles = List.of(otherReportFiles);
         }
 
-        String plan() {
-            return plan;
+        String planFile() {
+            return planFile;
         }
 
-        private String inFull(String text) {
-            return this == SEARCH ? PlanNormalizer.ofRuns(text) : PlanNormalizer.ofSweep(text);
+        private String normalisePlan(String text) {
+            return this == SEARCH
+                    ? PlanNormalizer.normalizeForRuns(text)
+                    : PlanNormalizer.normalizeSweep(text);
         }
 
         /// Describes the first difference between a stored plan and a requested one.
-        private String difference(String there, String here) {
-            var theirs = sortedOut(there);
-            var ours = sortedOut(here);
+        private String describeDifference(String there, String here) {
+            var theirs = linesNameFirst(there);
+            var ours = linesNameFirst(here);
             int i = 0;
             while (i < Math.min(theirs.size(), ours.size()) && theirs.get(i).equals(ours.get(i))) {
                 i++;
             }
             return this == SEARCH
                     ? "stored '%s', requested '%s'".formatted(line(theirs, i), line(ours, i))
-                    : "see line %s of %s".formatted(i + 1, plan);
+                    : "see line %s of %s".formatted(i + 1, planFile);
         }
 
         /// The lines of a plan, with the name first because it is the most informative.
-        private static List<String> sortedOut(String text) {
+        private static List<String> linesNameFirst(String text) {
             return Stream.concat(
                             text.lines().filter(line -> line.startsWith("name: ")).limit(1),
                             text.lines())
@@ -116,13 +118,13 @@ public record CampaignDirectory(Path path, Kind kind) {
     }
 
     /// The file that records how the campaign ended.
-    public Path results() {
-        return path.resolve(kind.results);
+    public Path resultsFile() {
+        return path.resolve(kind.resultsFile);
     }
 
     /// The campaign's HTML report.
-    public Path page() {
-        return path.resolve(kind.further.getLast());
+    public Path htmlReportFile() {
+        return path.resolve(kind.otherReportFiles.getLast());
     }
 
     /// Begins a campaign, discarding the runs of a finished one in the same directory.
@@ -132,17 +134,17 @@ public record CampaignDirectory(Path path, Kind kind) {
     ///   results of a single run
     /// @throws DirectoryLock.InUse if another command is using the directory
     public RunLog begin(String plan) throws IOException {
-        return alone(() -> {
+        return openLocked(() -> {
             discard();
-            write(kind.plan, ScenarioPathRewriter.into(path, plan));
-            return RunLog.open(path.resolve(RUNS));
+            write(kind.planFile, ScenarioPathRewriter.toRelative(path, plan));
+            return RunLog.open(path.resolve(RUNS_FILE));
         });
     }
 
     /// Opens a run log that holds the directory's lock. The lock is acquired before the log is
     /// opened.
-    private RunLog alone(Opening log) throws IOException {
-        var lock = DirectoryLock.of(path);
+    private RunLog openLocked(Opening log) throws IOException {
+        var lock = DirectoryLock.acquire(path);
         try {
             return log.open().with(lock);
         } catch (IOException | RuntimeException e) {
@@ -164,15 +166,15 @@ public record CampaignDirectory(Path path, Kind kind) {
                             + " contains the results of a single run; choose another directory with"
                             + " --out");
         }
-        var runs = path.resolve(RUNS);
+        var runs = path.resolve(RUNS_FILE);
         if (Files.exists(runs) && Files.size(runs) > 0) {
-            if (!isOver()) {
+            if (!isFinished()) {
                 throw new IllegalArgumentException(
                         "%s contains an unfinished %s; %s"
-                                .formatted(path, kind.noun(), whatToDo()));
+                                .formatted(path, kind.noun(), resumeHint()));
             }
-            Files.delete(results());
-            for (var name : kind.further) {
+            Files.delete(resultsFile());
+            for (var name : kind.otherReportFiles) {
                 Files.deleteIfExists(path.resolve(name));
             }
             Shrinks.delete(path);
@@ -187,13 +189,13 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
     /// @throws DirectoryLock.InUse if another command is using the directory
     public RunLog resume(String plan) throws IOException {
-        check(plan);
-        return alone(() -> {
-            check(plan);
-            RunLog.dropProvisional(path.resolve(RUNS));
-            var log = RunLog.open(path.resolve(RUNS));
-            Files.deleteIfExists(results());
-            add(VersionStamp.in(plan));
+        checkPlan(plan);
+        return openLocked(() -> {
+            checkPlan(plan);
+            RunLog.dropProvisional(path.resolve(RUNS_FILE));
+            var log = RunLog.open(path.resolve(RUNS_FILE));
+            Files.deleteIfExists(resultsFile());
+            recordVersions(VersionStamp.in(plan));
             return log;
         });
     }
@@ -203,43 +205,43 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// @param plan the plan with which the campaign was begun
     /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
     public RunLog open(String plan) throws IOException {
-        check(plan);
-        return RunLog.open(path.resolve(RUNS));
+        checkPlan(plan);
+        return RunLog.open(path.resolve(RUNS_FILE));
     }
 
     /// The versions of Faultline that executed the runs.
-    public VersionStamp madeBy() throws IOException {
-        return Files.exists(path.resolve(kind.plan))
+    public VersionStamp versionStamp() throws IOException {
+        return Files.exists(path.resolve(kind.planFile))
                 ? VersionStamp.in(plan())
                 : new VersionStamp(List.of());
     }
 
     /// Records that other versions of Faultline have contributed runs.
-    public void add(VersionStamp others) throws IOException {
-        var all = madeBy().and(others);
-        if (!all.equals(madeBy())) {
-            write(kind.plan, all.into(plan()));
+    public void recordVersions(VersionStamp others) throws IOException {
+        var all = versionStamp().union(others);
+        if (!all.equals(versionStamp())) {
+            write(kind.planFile, all.applyTo(plan()));
         }
     }
 
     private String plan() throws IOException {
-        return new String(Files.readAllBytes(path.resolve(kind.plan)), StandardCharsets.UTF_8);
+        return new String(Files.readAllBytes(path.resolve(kind.planFile)), StandardCharsets.UTF_8);
     }
 
     /// @throws IllegalArgumentException if there is no campaign, or one with another plan
-    public void check(String plan) throws IOException {
-        if (!Files.exists(path.resolve(kind.plan)) || !Files.exists(path.resolve(RUNS))) {
+    public void checkPlan(String plan) throws IOException {
+        if (!Files.exists(path.resolve(kind.planFile)) || !Files.exists(path.resolve(RUNS_FILE))) {
             throw new IllegalArgumentException("no " + kind.noun() + " found in " + path);
         }
-        var there = ScenarioPathRewriter.outOf(path, VersionStamp.without(plan()));
-        var here = VersionStamp.without(plan);
+        var there = ScenarioPathRewriter.toAbsolute(path, VersionStamp.removeFrom(plan()));
+        var here = VersionStamp.removeFrom(plan);
         if (!there.equals(here)) {
-            var then = kind.inFull(there);
-            var now = kind.inFull(here);
+            var then = kind.normalisePlan(there);
+            var now = kind.normalisePlan(here);
             if (!then.equals(now)) {
                 throw new IllegalArgumentException(
                         "the %s in %s has different settings: %s"
-                                .formatted(kind.noun(), path, kind.difference(then, now)));
+                                .formatted(kind.noun(), path, kind.describeDifference(then, now)));
             }
         }
     }
@@ -250,7 +252,7 @@ public record CampaignDirectory(Path path, Kind kind) {
         write("summary.txt", report.text());
         write(LatencyLog.NAME, report.latencies()::write);
         write(SearchPage.NAME, new SearchPage(report, Optional.of(path), Optional.empty()).html());
-        write(kind.results, report.json());
+        write(kind.resultsFile, report.json());
     }
 
     /// Writes the reports of a sweep.
@@ -263,23 +265,25 @@ public record CampaignDirectory(Path path, Kind kind) {
             write(LatencyLog.NAME, report.latencies()::write);
             write("samples.csv", report.tables()::writeSamples);
         }
-        write(SweepPage.NAME, report.page(Optional.empty()));
-        write(kind.results, report::writeJson);
+        write(SweepPage.NAME, report.html(Optional.empty()));
+        write(kind.resultsFile, report::writeJson);
     }
 
     /// The passing runs of a search; none if the path is neither its directory, nor one of its
     /// failures or shrunk failures, nor a file of these.
-    public static PassingRuns passingRunsAround(Path path) throws IOException {
+    public static PassingRuns passingRunsFor(Path path) throws IOException {
         var passing = new PassingRuns();
         var whole = path.toAbsolutePath().normalize();
         var directory = Files.isDirectory(whole) ? whole : whole.getParent();
         var search =
                 Stream.of(directory, directory.resolve("../..").normalize())
-                        .filter(it -> isOne(it) && Files.exists(it.resolve(Kind.SEARCH.plan)))
+                        .filter(it ->
+                                isCampaignDirectory(it)
+                                        && Files.exists(it.resolve(Kind.SEARCH.planFile)))
                         .findFirst();
         if (search.isPresent()) {
             RunLog.forEach(
-                    search.get().resolve(RUNS),
+                    search.get().resolve(RUNS_FILE),
                     run ->
                             run.log()
                                     .filter(_ -> run.signature().isClean())
@@ -289,8 +293,8 @@ public record CampaignDirectory(Path path, Kind kind) {
     }
 
     /// Whether a directory contains the runs of a campaign.
-    public static boolean isOne(Path folder) {
-        return Files.exists(folder.resolve(RUNS));
+    public static boolean isCampaignDirectory(Path folder) {
+        return Files.exists(folder.resolve(RUNS_FILE));
     }
 
     /// Writes a file durably, replacing any existing one.
@@ -302,9 +306,9 @@ public record CampaignDirectory(Path path, Kind kind) {
         write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private boolean isOver() throws IOException {
+    private boolean isFinished() throws IOException {
         for (var other : Kind.values()) {
-            var sign = other.plan.equals(kind.plan) ? other.results : other.plan;
+            var sign = other.planFile.equals(kind.planFile) ? other.resultsFile : other.planFile;
             if (other != kind && Files.exists(path.resolve(sign))) {
                 throw new IllegalArgumentException(
                         path
@@ -314,17 +318,20 @@ public record CampaignDirectory(Path path, Kind kind) {
             }
         }
         try {
-            return Files.exists(results())
-                    && !Fields.read(Files.readString(results()))
+            return Files.exists(resultsFile())
+                    && !Fields.read(Files.readString(resultsFile()))
                             .text("ended")
                             .equals("interrupted");
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new IllegalArgumentException(
-                    results() + " is corrupt, so the campaign may be unfinished; " + whatToDo(), e);
+                    resultsFile()
+                            + " is corrupt, so the campaign may be unfinished; "
+                            + resumeHint(),
+                    e);
         }
     }
 
-    private String whatToDo() {
+    private String resumeHint() {
         return "continue with --resume %s, or choose another directory with --out"
                 .formatted(ShellWords.quoted(path.toString()));
     }

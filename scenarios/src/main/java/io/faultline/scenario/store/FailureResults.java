@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public record FailureResults(GuidedScenarios scenarios, String version) {
 
     /// The command of a guided run, which stays valid when its directory is moved.
-    private static final String REPLAY =
+    private static final String REPLAY_COMMAND =
             "faultline run scenario.yaml  # in the directory of this report";
 
     /// Writes a run that has just finished.
@@ -43,7 +43,7 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
     private void write(
             long seed, Optional<? extends Map<String, String>> settings, Run run, Path directory)
             throws IOException {
-        var replay = settings.isPresent() ? REPLAY : run.result().replay();
+        var replay = settings.isPresent() ? REPLAY_COMMAND : run.result().replay();
         var result = RecordCopier.in(run.result(), "version", version, "replay", replay);
         var scenario = scenario(seed, settings);
         RunResults.write(scenario, new Run(result, run.remains()), directory);
@@ -53,21 +53,22 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
     }
 
     private Scenario scenario(long seed, Optional<? extends Map<String, String>> settings) {
-        return settings.map(it -> scenarios.searched().withSettings(it).scenario())
-                .orElseGet(() -> scenarios.searched().scenario().withSeed(seed).drawn());
+        return settings.map(it -> scenarios.baseScenario().withSettings(it).scenario())
+                .orElseGet(() -> scenarios.baseScenario().scenario().withSeed(seed).drawn());
     }
 
     /// Reruns and writes the first run of each group, unless its results are already complete.
     ///
     /// @param remarks receives a message for each run that could not be reproduced
-    public void complete(
+    public void writeMissingResults(
             SearchReport report, PassingRuns passing, LocalEngine engine, Consumer<String> remarks)
             throws IOException {
         for (var first : report.firstFailures().entrySet()) {
             long seed = first.getValue();
             var directory = FirstFailureReports.directory(scenarios.directory(), seed);
             if (!FirstFailureReports.seeds(report).contains(seed)
-                    || passing.runs() == 0 && Files.exists(directory.resolve(Recorded.RESULT))) {
+                    || passing.runCount() == 0
+                            && Files.exists(directory.resolve(Recorded.RESULT))) {
                 continue;
             }
             var settings = report.guided().map(it -> it.settings().get(seed));
@@ -76,7 +77,7 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
                 run =
                         engine.run(
                                 scenario(seed, settings),
-                                new Run.Options(report.replay(seed), version));
+                                new Run.Options(report.replayCommand(seed), version));
             } catch (LostJvmException | ScenarioException e) { // The summary must still be written.
                 remarks.accept(
                         "faultline: cannot rerun seed %s for its report: %s"

@@ -15,27 +15,28 @@ import java.util.function.Supplier;
 public final class InterimReportWriter implements AutoCloseable {
 
     /// The minimum interval between writes.
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
-    private static final int SHARE = 100;
+    private static final int PAUSE_TO_WRITE_RATIO = 100;
 
     private final Path file;
-    private final Supplier<String> page;
-    private final Runnable first;
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final Supplier<String> htmlSupplier;
+    private final Runnable afterFirstWrite;
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
     private final Thread writer;
 
     /// @param file the report, which is replaced atomically
-    /// @param page renders the current report
-    /// @param first runs after the first write
-    public InterimReportWriter(Path file, Supplier<String> page, Runnable first) {
-        this(file, page, first, PAUSE);
+    /// @param htmlSupplier renders the current report
+    /// @param afterFirstWrite runs after the first write
+    public InterimReportWriter(Path file, Supplier<String> htmlSupplier, Runnable afterFirstWrite) {
+        this(file, htmlSupplier, afterFirstWrite, MIN_INTERVAL);
     }
 
-    InterimReportWriter(Path file, Supplier<String> page, Runnable first, Duration pause) {
+    InterimReportWriter(
+            Path file, Supplier<String> htmlSupplier, Runnable afterFirstWrite, Duration pause) {
         this.file = file;
-        this.page = page;
-        this.first = first;
+        this.htmlSupplier = htmlSupplier;
+        this.afterFirstWrite = afterFirstWrite;
         this.writer = Thread.ofPlatform().daemon().name("draft").start(() -> write(pause));
     }
 
@@ -43,15 +44,18 @@ public final class InterimReportWriter implements AutoCloseable {
         long pause = least.toNanos();
         boolean isFirst = true;
         try {
-            while (!over.await(pause, TimeUnit.NANOSECONDS)) {
+            while (!stopSignal.await(pause, TimeUnit.NANOSECONDS)) {
                 long start = System.nanoTime();
-                WholeFile.write(file, page.get());
+                WholeFile.write(file, htmlSupplier.get());
                 if (isFirst) {
                     // The first write is slow because its code is cold, so it sets no interval.
-                    first.run();
+                    afterFirstWrite.run();
                     isFirst = false;
                 } else {
-                    pause = Math.max(least.toNanos(), SHARE * (System.nanoTime() - start));
+                    pause =
+                            Math.max(
+                                    least.toNanos(),
+                                    PAUSE_TO_WRITE_RATIO * (System.nanoTime() - start));
                 }
             }
         } catch (InterruptedException _) {
@@ -64,7 +68,7 @@ public final class InterimReportWriter implements AutoCloseable {
     /// Stops the writer thread and waits for it to end.
     @Override
     public void close() {
-        over.countDown();
+        stopSignal.countDown();
         boolean called = false;
         while (writer.isAlive()) {
             try {

@@ -37,7 +37,7 @@ public final class MachineLog {
                                     latest.get().kernel(),
                                     latest.get().processor(),
                                     List.copyOf(files)));
-            earlier.map(own::and).orElse(own).write(folder);
+            earlier.map(own::union).orElse(own).write(folder);
         } else if (!isResumed) {
             Files.deleteIfExists(folder.resolve(MachineManifest.NAME));
         }

@@ -32,7 +32,7 @@ public record MachineManifest(String kernel, String processor, List<Entry> files
 
     public static final String NAME = "machine.json";
 
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED_CHANGES = 3;
 
     /// @param name as the programs have seen it
     /// @param sha256 for a directory, of the names in it
@@ -65,7 +65,7 @@ public record MachineManifest(String kernel, String processor, List<Entry> files
                     ? FileHashes.sha256(
                             Directories.entries(file).stream()
                                     .map(it -> it.getFileName().toString())
-                                    .filter(it -> !it.equals(PythonBytecode.DIRECTORY))
+                                    .filter(it -> !it.equals(PythonBytecode.CACHE_DIRECTORY))
                                     .sorted()
                                     .collect(Collectors.joining("/")))
                     : Files.isRegularFile(file) ? FileHashes.sha256(file) : "";
@@ -99,14 +99,14 @@ public record MachineManifest(String kernel, String processor, List<Entry> files
     }
 
     /// The same with the files of other runs.
-    public MachineManifest and(MachineManifest other) {
+    public MachineManifest union(MachineManifest other) {
         return new MachineManifest(
                 kernel, processor, Stream.concat(files.stream(), other.files.stream()).toList());
     }
 
     /// Describes how the machine of a rerun differs, beginning with the likeliest cause; empty if
     /// it does not.
-    public Optional<String> changesIn(MachineManifest rerun) {
+    public Optional<String> describeChanges(MachineManifest rerun) {
         var known = Set.copyOf(files);
         var names = files.stream().map(Entry::name).collect(Collectors.toSet());
         var others =
@@ -131,12 +131,19 @@ public record MachineManifest(String kernel, String processor, List<Entry> files
         others.stream()
                 .filter(it -> !names.contains(it))
                 .forEach(it -> changes.add(it + " was not opened before"));
-        var more = changes.size() > NAMED ? " (and " + (changes.size() - NAMED) + " more)" : "";
+        var more =
+                changes.size() > MAX_LISTED_CHANGES
+                        ? " (and " + (changes.size() - MAX_LISTED_CHANGES) + " more)"
+                        : "";
         return Optional.of(
-                        Printable.of(
+                        Printable.sanitize(
                                 String.join(
                                                 "; ",
-                                                changes.subList(0, Math.min(NAMED, changes.size())))
+                                                changes.subList(
+                                                        0,
+                                                        Math.min(
+                                                                MAX_LISTED_CHANGES,
+                                                                changes.size())))
                                         + more))
                 .filter(_ -> !changes.isEmpty());
     }

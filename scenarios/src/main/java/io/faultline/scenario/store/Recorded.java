@@ -50,7 +50,7 @@ public record Recorded(
     /// @throws DamagedResults if what was recorded cannot be read
     public static Optional<Recorded> find(Path path, Optional<Long> seed) {
         var folder = path.endsWith(RESULT) ? path.resolveSibling("") : path;
-        var scenario = folder.resolve(CampaignDirectory.Kind.SEARCH.plan());
+        var scenario = folder.resolve(CampaignDirectory.Kind.SEARCH.planFile());
         if (!Files.exists(scenario)) {
             return Optional.empty();
         }
@@ -59,7 +59,7 @@ public record Recorded(
             if (Files.exists(result)) {
                 return Optional.of(ofResult(scenario, result, seed));
             }
-            var runs = folder.resolve(CampaignDirectory.RUNS);
+            var runs = folder.resolve(CampaignDirectory.RUNS_FILE);
             if (!Files.exists(runs)) {
                 return Optional.empty();
             }
@@ -86,7 +86,8 @@ public record Recorded(
                             run.map(RunRecord::fingerprint),
                             run.map(RunRecord::answer),
                             known,
-                            new CampaignDirectory(folder, CampaignDirectory.Kind.SEARCH).madeBy(),
+                            new CampaignDirectory(folder, CampaignDirectory.Kind.SEARCH)
+                                    .versionStamp(),
                             settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -106,7 +107,7 @@ public record Recorded(
                     Optional.of(fields.text("fingerprint")).filter(_ -> isMeant),
                     Optional.of(answer).filter(_ -> isMeant),
                     Seeds.of(List.of(recorded)),
-                    VersionStamp.read(fields.text("version")),
+                    VersionStamp.parse(fields.text("version")),
                     Map.of());
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new DamagedResults(result, "not a valid run result");

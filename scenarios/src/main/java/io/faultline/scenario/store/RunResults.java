@@ -31,8 +31,8 @@ public final class RunResults {
                         () -> HostLogs.write(result.trace(), run.remains().diskLosses(), directory),
                         () ->
                                 WholeFile.write(
-                                        directory.resolve(CampaignDirectory.Kind.SEARCH.plan()),
-                                        ScenarioPathRewriter.into(
+                                        directory.resolve(CampaignDirectory.Kind.SEARCH.planFile()),
+                                        ScenarioPathRewriter.toRelative(
                                                 directory, ScenarioWriter.write(scenario)))));
         var machine = run.remains().machine().map(MachineManifest::of);
         if (machine.isPresent()) {

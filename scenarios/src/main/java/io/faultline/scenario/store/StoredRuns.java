@@ -45,30 +45,31 @@ import java.util.stream.Collectors;
 /// Durations are in nanoseconds.
 public final class StoredRuns {
 
-    private static final String SWEEP = "sweep.json";
-    private static final String SUMMARY = "summary.json";
+    private static final String SWEEP_FILE = "sweep.json";
+    private static final String SUMMARY_FILE = "summary.json";
 
     /// The statistics of samples in `result.json`, by their names there.
-    private static final SequencedMap<String, String> IN_RESULT = new LinkedHashMap<>();
+    private static final SequencedMap<String, String> RESULT_STATISTIC_NAMES =
+            new LinkedHashMap<>();
 
     static {
-        IN_RESULT.put("value", "");
-        IN_RESULT.put("n", " count");
-        IN_RESULT.put("mean", " mean");
-        IN_RESULT.put("p50", " p50");
-        IN_RESULT.put("p90", " p90");
-        IN_RESULT.put("p99", " p99");
-        IN_RESULT.put("p999", " p99.9");
-        IN_RESULT.put("max", " max");
+        RESULT_STATISTIC_NAMES.put("value", "");
+        RESULT_STATISTIC_NAMES.put("n", " count");
+        RESULT_STATISTIC_NAMES.put("mean", " mean");
+        RESULT_STATISTIC_NAMES.put("p50", " p50");
+        RESULT_STATISTIC_NAMES.put("p90", " p90");
+        RESULT_STATISTIC_NAMES.put("p99", " p99");
+        RESULT_STATISTIC_NAMES.put("p999", " p99.9");
+        RESULT_STATISTIC_NAMES.put("max", " max");
     }
 
     private final Path path;
-    private final Made made;
-    private final Predicate<String> wanted;
+    private final Made kind;
+    private final Predicate<String> nameFilter;
     private final SequencedMap<String, Integer> names = new LinkedHashMap<>();
     private final List<Cell> cells = new ArrayList<>();
     private String name = "";
-    private VersionStamp madeBy = new VersionStamp(List.of());
+    private VersionStamp versionStamp = new VersionStamp(List.of());
 
     /// The command that produced the runs.
     public enum Made {
@@ -105,7 +106,7 @@ public final class StoredRuns {
         public SequencedMap<String, String> settings() {
             return scenario.isEmpty()
                     ? new LinkedHashMap<>()
-                    : PlanNormalizer.settings(PlanNormalizer.inFull(scenario));
+                    : PlanNormalizer.flattenSettings(PlanNormalizer.withAllSettings(scenario));
         }
     }
 
@@ -131,15 +132,15 @@ public final class StoredRuns {
         }
 
         /// Whether the run was inconclusive.
-        public boolean isOpen() {
+        public boolean isInconclusive() {
             return exitCode == 2;
         }
     }
 
-    private StoredRuns(Path path, Made made, Predicate<String> wanted) {
+    private StoredRuns(Path path, Made kind, Predicate<String> nameFilter) {
         this.path = path;
-        this.made = made;
-        this.wanted = wanted;
+        this.kind = kind;
+        this.nameFilter = nameFilter;
     }
 
     /// Reads the runs with all their numbers.
@@ -179,11 +180,11 @@ public final class StoredRuns {
         if (Files.exists(path.resolve(Recorded.RESULT))) {
             return ofResult(path, path.resolve(Recorded.RESULT), wanted);
         }
-        if (Files.exists(path.resolve(CampaignDirectory.RUNS))) {
-            return ofLog(path, path.resolve(CampaignDirectory.RUNS), statistics, wanted);
+        if (Files.exists(path.resolve(CampaignDirectory.RUNS_FILE))) {
+            return ofLog(path, path.resolve(CampaignDirectory.RUNS_FILE), statistics, wanted);
         }
-        if (Files.exists(path.resolve(SWEEP))) {
-            return ofSweep(path, path.resolve(SWEEP), wanted);
+        if (Files.exists(path.resolve(SWEEP_FILE))) {
+            return ofSweep(path, path.resolve(SWEEP_FILE), wanted);
         }
         throw ScenarioException.missing(
                 path.toString(), "the directory contains no results of a run, search or sweep");
@@ -194,13 +195,13 @@ public final class StoredRuns {
             Path file, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
         var folder = file.toAbsolutePath().getParent();
-        var log = folder.resolve(CampaignDirectory.RUNS);
+        var log = folder.resolve(CampaignDirectory.RUNS_FILE);
         var ours =
                 List.of(
-                        SUMMARY,
-                        SWEEP,
-                        CampaignDirectory.RUNS,
-                        CampaignDirectory.Kind.SWEEP.plan());
+                        SUMMARY_FILE,
+                        SWEEP_FILE,
+                        CampaignDirectory.RUNS_FILE,
+                        CampaignDirectory.Kind.SWEEP.planFile());
         if (ours.contains(file.getFileName().toString()) && Files.exists(log)) {
             return ofLog(file, log, statistics, wanted);
         }
@@ -215,7 +216,7 @@ public final class StoredRuns {
             throw ScenarioException.missing(
                     file.toString(),
                     "contains only a summary; the individual runs are in "
-                            + CampaignDirectory.RUNS);
+                            + CampaignDirectory.RUNS_FILE);
         }
         return ofResult(file, file, wanted);
     }
@@ -235,7 +236,7 @@ public final class StoredRuns {
         var fields = fields(file);
         try {
             runs.name = fields.text("scenario");
-            runs.madeBy = VersionStamp.read(fields.text("version"));
+            runs.versionStamp = VersionStamp.parse(fields.text("version"));
             var answer = answer(fields.text("verdict"));
             var findings = new LinkedHashMap<String, String>();
             var guilty = new ArrayList<String>();
@@ -265,7 +266,7 @@ public final class StoredRuns {
                             runs.numbers(numbers),
                             Optional.ofNullable((Fields) fields.values().get("impact"))
                                     .map(it -> it.as(Impact.class)));
-            var scenario = file.resolveSibling(CampaignDirectory.Kind.SEARCH.plan());
+            var scenario = file.resolveSibling(CampaignDirectory.Kind.SEARCH.planFile());
             boolean isOurs = file.getFileName().toString().equals(Recorded.RESULT);
             var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
             runs.cells.add(new Cell(0, new LinkedHashMap<>(), text, List.of(row)));
@@ -278,7 +279,7 @@ public final class StoredRuns {
     /// Adds the numbers of a metric, except for a ratio with a denominator of zero.
     private static void add(SequencedMap<String, Double> numbers, String metric, Fields found) {
         if (!Long.valueOf(0).equals(found.values().get("of"))) {
-            IN_RESULT.forEach((name, statistic) -> {
+            RESULT_STATISTIC_NAMES.forEach((name, statistic) -> {
                 if (found.values().get(name) instanceof Number number) {
                     numbers.put(metric + statistic, number.doubleValue());
                 }
@@ -289,13 +290,13 @@ public final class StoredRuns {
     private static StoredRuns ofLog(
             Path path, Path log, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
-        var plan = log.resolveSibling(CampaignDirectory.Kind.SWEEP.plan());
-        boolean isOurs = log.getFileName().toString().equals(CampaignDirectory.RUNS);
+        var plan = log.resolveSibling(CampaignDirectory.Kind.SWEEP.planFile());
+        boolean isOurs = log.getFileName().toString().equals(CampaignDirectory.RUNS_FILE);
         boolean isSweep = isOurs && Files.exists(plan);
         var runs = new StoredRuns(path, isSweep ? Made.SWEEP : Made.SEARCH, wanted);
         var rows = runs.rows(log, statistics);
         if (isSweep) {
-            runs.madeBy = VersionStamp.in(text(plan));
+            runs.versionStamp = VersionStamp.in(text(plan));
             for (var line : text(plan).lines().toList()) {
                 runs.addCell(plan, line, rows);
             }
@@ -305,10 +306,10 @@ public final class StoredRuns {
             throw new DamagedResults(
                     log, "it contains the runs of a sweep, but the sweep's plan is missing");
         }
-        var scenario = log.resolveSibling(CampaignDirectory.Kind.SEARCH.plan());
+        var scenario = log.resolveSibling(CampaignDirectory.Kind.SEARCH.planFile());
         var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
-        runs.name = nameIn(text);
-        runs.madeBy = VersionStamp.in(text);
+        runs.name = scenarioNameIn(text);
+        runs.versionStamp = VersionStamp.in(text);
         runs.cells.add(
                 new Cell(
                         0,
@@ -323,7 +324,7 @@ public final class StoredRuns {
             var cell = Fields.read(line);
             if (cell.text("skipped").isEmpty()) {
                 var text = cell.text("scenario");
-                name = nameIn(text);
+                name = scenarioNameIn(text);
                 int number = (int) cell.number("cell");
                 var found = rows.getOrDefault(number, new TreeMap<>()).values();
                 cells.add(new Cell(number, values(cell), text, List.copyOf(found)));
@@ -384,7 +385,7 @@ public final class StoredRuns {
         var fields = fields(file);
         try {
             runs.name = fields.text("scenario");
-            runs.madeBy = VersionStamp.read(fields.text("version"));
+            runs.versionStamp = VersionStamp.parse(fields.text("version"));
             for (var item : fields.list("cells")) {
                 var cell = (Fields) item;
                 if (!cell.values().containsKey("skipped")) {
@@ -416,7 +417,7 @@ public final class StoredRuns {
     }
 
     private double[] numbers(SequencedMap<String, Double> found) {
-        found.keySet().removeIf(wanted.negate());
+        found.keySet().removeIf(nameFilter.negate());
         found.sequencedKeySet().forEach(number -> names.putIfAbsent(number, names.size()));
         var numbers = new double[names.size()];
         Arrays.fill(numbers, Double.NaN);
@@ -426,10 +427,10 @@ public final class StoredRuns {
 
     private static String text(Path file) throws IOException {
         var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        return ScenarioPathRewriter.outOf(file.resolveSibling(""), text);
+        return ScenarioPathRewriter.toAbsolute(file.resolveSibling(""), text);
     }
 
-    private static String nameIn(String scenario) {
+    private static String scenarioNameIn(String scenario) {
         return scenario.lines()
                 .filter(line -> line.startsWith("name: "))
                 .map(line -> line.substring("name: ".length()))
@@ -442,8 +443,8 @@ public final class StoredRuns {
     }
 
     /// The versions of Faultline that executed the runs, if known.
-    public VersionStamp madeBy() {
-        return madeBy;
+    public VersionStamp versionStamp() {
+        return versionStamp;
     }
 
     /// The directory or file, as given.
@@ -451,8 +452,8 @@ public final class StoredRuns {
         return path;
     }
 
-    public Made made() {
-        return made;
+    public Made kind() {
+        return kind;
     }
 
     /// The name of the scenario; empty if it is not known.

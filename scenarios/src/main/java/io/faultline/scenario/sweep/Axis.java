@@ -36,14 +36,14 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
             Pattern.compile(
                     "(?<![A-Za-z0-9_.])(?:\\d+(?:\\.\\d+)?(?:ns|us|ms|s|m|h))+(?![A-Za-z0-9_])");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\(?(\\w+)");
-    private static final int MOST_DIGITS = 6;
-    private static final MathContext DIGITS = new MathContext(4);
+    private static final int MAX_DIGITS = 6;
+    private static final MathContext PRECISION = new MathContext(4);
 
     /// A numeric interval with a unit.
     ///
     /// @param unit the suffix of the numbers; `ns` for all durations
-    /// @param whole whether values are rounded to integers
-    record Range(BigDecimal low, BigDecimal high, String unit, boolean whole) {
+    /// @param isIntegral whether values are rounded to integers
+    record Range(BigDecimal low, BigDecimal high, String unit, boolean isIntegral) {
 
         static Range of(String low, String high) {
             var from = NUMBER.matcher(low.strip());
@@ -93,18 +93,19 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
 
         /// The value at a fraction of the interval, rounded to four significant digits except at
         /// the ends.
-        String at(double share) {
+        String valueAt(double share) {
             var exact = low.add(high.subtract(low).multiply(BigDecimal.valueOf(share)));
-            var value = share == 0 || share == 1 ? exact : exact.round(DIGITS).max(low).min(high);
-            if (whole) {
+            var value =
+                    share == 0 || share == 1 ? exact : exact.round(PRECISION).max(low).min(high);
+            if (isIntegral) {
                 value = value.setScale(0, RoundingMode.HALF_EVEN);
             }
             return unit.equals("ns")
                     ? Durations.print(Duration.ofNanos(value.longValue()))
-                    : plain(value) + unit;
+                    : formatPlain(value) + unit;
         }
 
-        private static String plain(BigDecimal value) {
+        private static String formatPlain(BigDecimal value) {
             return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
         }
     }
@@ -130,14 +131,14 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         if (!matcher.matches()) {
             return new Axis(path, split(spec), Optional.empty());
         }
-        int n = matcher.group(3).length() > MOST_DIGITS ? 0 : Integer.parseInt(matcher.group(3));
+        int n = matcher.group(3).length() > MAX_DIGITS ? 0 : Integer.parseInt(matcher.group(3));
         if (n < 2) {
             throw new IllegalArgumentException("a range must have 2 to 999999 values; got " + spec);
         }
         var range = Range.of(matcher.group(1), matcher.group(2));
         var values =
                 IntStream.range(0, n)
-                        .mapToObj(i -> range.at(i == n - 1 ? 1 : (double) i / (n - 1)))
+                        .mapToObj(i -> range.valueAt(i == n - 1 ? 1 : (double) i / (n - 1)))
                         .distinct()
                         .toList();
         return new Axis(path, values, Optional.of(range));
@@ -150,8 +151,8 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     /// @param written the source text of the scenario
     /// @throws IllegalArgumentException if the path names neither a duration nor a numeric
     ///   parameter
-    public static List<Axis> around(Scenario scenario, Source written, String path) {
-        var axes = times(scenario, written, path);
+    public static List<Axis> aroundCurrentValues(Scenario scenario, Source written, String path) {
+        var axes = durationAxes(scenario, written, path);
         var parameter = scenario.params().get(path);
         if (axes.isEmpty() && parameter != null && isPositiveNumber(parameter.text())) {
             return List.of(aroundNumber(path, new BigDecimal(parameter.text())));
@@ -196,16 +197,17 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
                 : OptionalDouble.empty();
     }
 
-    /// Like [#around], but only for durations, and returns an empty list instead of throwing.
-    static List<Axis> times(Scenario scenario, Source written, String path) {
+    /// Like [#aroundCurrentValues], but only for durations, and returns an empty list instead of
+    /// throwing.
+    static List<Axis> durationAxes(Scenario scenario, Source written, String path) {
         var settings = settings(scenario);
-        var references = PlanNormalizer.settings(written.text());
-        var current = ScenarioParser.FORMER_KEYS.current(path);
+        var references = PlanNormalizer.flattenSettings(written.text());
+        var current = ScenarioParser.FORMER_KEYS.currentPath(path);
         return settings.sequencedKeySet().stream()
                 .filter(name -> name.equals(current) || name.startsWith(current + "."))
                 .flatMap(name -> parameters(name, references, scenario))
                 .distinct()
-                .filter(name -> isTime(settings.get(name)))
+                .filter(name -> isDuration(settings.get(name)))
                 .map(name ->
                         new Axis(
                                 name.equals(current) ? path : name,
@@ -233,11 +235,12 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     public static SequencedMap<String, String> settings(Scenario scenario) {
         var settings = new LinkedHashMap<String, String>();
         scenario.params().forEach((name, value) -> settings.put(name, value.text()));
-        PlanNormalizer.settings(ScenarioWriter.write(scenario)).forEach(settings::putIfAbsent);
+        PlanNormalizer.flattenSettings(ScenarioWriter.write(scenario))
+                .forEach(settings::putIfAbsent);
         return settings;
     }
 
-    private static boolean isTime(String value) {
+    private static boolean isDuration(String value) {
         return TIME.matcher(value).results().anyMatch(it -> !Durations.parse(it.group()).isZero());
     }
 
@@ -274,8 +277,8 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     /// The value at a fraction of the way along the axis.
     ///
     /// @param share in [0, 1)
-    String at(double share) {
-        return range.map(r -> r.at(share))
+    String valueAt(double share) {
+        return range.map(r -> r.valueAt(share))
                 .orElseGet(() -> values.get((int) (share * values.size())));
     }
 }

@@ -37,7 +37,7 @@ public final class Constraints {
         draft.paths().stream()
                 .filter(path -> draft.text(path).isPresent())
                 .forEach(path ->
-                        names.addAll(ScenarioParser.FORMER_KEYS.spellings(path.toString())));
+                        names.addAll(ScenarioParser.FORMER_KEYS.equivalentPaths(path.toString())));
         return new Constraints(texts.stream().map(text -> Constraint.parse(text, names)).toList());
     }
 
@@ -72,8 +72,8 @@ public final class Constraints {
                                         .filter(path ->
                                                 path.toString()
                                                         .equals(
-                                                                ScenarioParser.FORMER_KEYS.current(
-                                                                        name)))
+                                                                ScenarioParser.FORMER_KEYS
+                                                                        .currentPath(name)))
                                         .findFirst()
                                         .flatMap(draft::text));
     }

@@ -18,7 +18,7 @@ import java.util.List;
 /// @param metrics the metric names, the largest difference first; only latencies are shown
 record LatencyTables(List<Found> cells, List<String> metrics) {
 
-    private static final int MOST_ROWS = 100;
+    private static final int MAX_ROWS = 100;
 
     private static final List<Statistic> COLUMNS =
             List.of(
@@ -39,30 +39,30 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
         if (latencies.isEmpty()) {
             return;
         }
-        CampaignHtml.section("Latencies pooled across runs", html);
+        CampaignHtml.writeSectionHeading("Latencies pooled across runs", html);
         html.raw("<div class=\"tables\">\n");
-        latencies.forEach(metric -> table(metric, html));
+        latencies.forEach(metric -> writeTable(metric, html));
         html.raw("</div>\n");
     }
 
-    private void table(String metric, Html html) {
+    private void writeTable(String metric, Html html) {
         html.raw("<div class=\"card\">");
         html.element("h3", metric);
-        var shown = new ArrayList<>(cells.subList(0, Math.min(MOST_ROWS, cells.size())));
+        var shown = new ArrayList<>(cells.subList(0, Math.min(MAX_ROWS, cells.size())));
         shown.removeIf(found -> !(found.pooled().get(metric) instanceof Samples));
         var table = html.matrix(shown).columns(cells.getFirst().cell().values().sequencedKeySet());
         table.columns(List.of("samples")).columns(COLUMNS);
-        table.rows(found -> row(found, (Samples) found.pooled().get(metric), html));
-        if (cells.size() > MOST_ROWS) {
+        table.writeRows(found -> writeRow(found, (Samples) found.pooled().get(metric), html));
+        if (cells.size() > MAX_ROWS) {
             html.element(
                     "p",
                     "… and %s; see cells.csv."
-                            .formatted(Quantity.count(cells.size() - MOST_ROWS, "more cell")));
+                            .formatted(Quantity.count(cells.size() - MAX_ROWS, "more cell")));
         }
         html.raw("</div>\n");
     }
 
-    private static void row(Found found, Samples samples, Html html) {
+    private static void writeRow(Found found, Samples samples, Html html) {
         found.cell().values().sequencedValues().forEach(html::rowHeading);
         html.cell("gap", Quantity.count(samples.count()));
         for (var statistic : COLUMNS) {

@@ -24,23 +24,23 @@ import java.util.Optional;
 ///
 /// @param metric the metric's name
 /// @param name the statistic that represents the metric, such as `detection.latency mean`
-/// @param scale whether the statistic is a duration, a fraction or a plain number
+/// @param unit whether the statistic is a duration, a fraction or a plain number
 /// @param cells the statistic in each runnable cell; empty where no run has it
-/// @param alike the names of other statistics with identical values in every cell
-/// @param strength the effect size, from 0 to 1: the relative difference between the largest and
+/// @param identicalStatistics the names of other statistics with identical values in every cell
+/// @param effectSize the effect size, from 0 to 1: the relative difference between the largest and
 ///   the smallest mean, times the fraction of the variance that is between cells
 record MetricDifference(
         String metric,
         String name,
-        ValueUnit scale,
+        ValueUnit unit,
         List<Optional<Number>> cells,
-        List<String> alike,
-        double strength) {
+        List<String> identicalStatistics,
+        double effectSize) {
 
     /// The accepted false discovery rate.
-    private static final double FALSE = 0.05;
+    private static final double FALSE_DISCOVERY_RATE = 0.05;
 
-    private static final double ROUNDING = 1e6;
+    private static final double ROUNDING_SCALE = 1e6;
 
     /// Finds the metrics that differ significantly, strongest first. Each metric is represented by
     /// one statistic, the mean if that is significant.
@@ -59,21 +59,23 @@ record MetricDifference(
                 var name = SweepCells.name(metric, statistic);
                 var values =
                         numbers.stream().map(cell -> Optional.ofNullable(cell.get(name))).toList();
-                Candidate.of(metric, name, scale(measurement, statistic), values)
+                Candidate.of(metric, name, unit(measurement, statistic), values)
                         .ifPresent(asked::add);
             }
         });
         var best = new LinkedHashMap<String, MetricDifference>();
-        for (var candidate : unlikely(asked)) {
+        for (var candidate : significantCandidates(asked)) {
             best.merge(
-                    candidate.contrast().metric(), candidate.contrast(), MetricDifference::better);
+                    candidate.difference().metric(),
+                    candidate.difference(),
+                    MetricDifference::better);
         }
         var different = new LinkedHashMap<List<List<Double>>, MetricDifference>();
         for (var contrast : best.values()) {
-            different.merge(contrast.values(), contrast, MetricDifference::with);
+            different.merge(contrast.values(), contrast, MetricDifference::mergeIdentical);
         }
         return different.values().stream()
-                .sorted(Comparator.comparingDouble(contrast -> -contrast.strength()))
+                .sorted(Comparator.comparingDouble(contrast -> -contrast.effectSize()))
                 .toList();
     }
 
@@ -88,18 +90,18 @@ record MetricDifference(
     }
 
     /// Merges two statistics with identical values, preferring the name that is not a sample count.
-    private MetricDifference with(MetricDifference other) {
+    private MetricDifference mergeIdentical(MetricDifference other) {
         boolean isCount = name.equals(SweepCells.name(metric, Statistic.Plain.COUNT));
-        var names = new ArrayList<>(alike);
+        var names = new ArrayList<>(identicalStatistics);
         names.add(isCount ? name : other.name());
         var first = isCount ? other : this;
         return new MetricDifference(
-                first.metric(), first.name(), first.scale(), cells, names, strength);
+                first.metric(), first.name(), first.unit(), cells, names, effectSize);
     }
 
     /// A statistic that is not constant, with its p-value under the hypothesis that no cell
     /// differs.
-    private record Candidate(MetricDifference contrast, double likelihood) {
+    private record Candidate(MetricDifference difference, double pValue) {
 
         static Optional<Candidate> of(
                 String metric, String name, ValueUnit scale, List<Optional<Number>> cells) {
@@ -111,15 +113,17 @@ record MetricDifference(
             var means = values.stream().mapToDouble(Confidence::mean).summaryStatistics();
             double largest = Math.max(Math.abs(means.getMin()), Math.abs(means.getMax()));
             double apart = largest == 0 ? 0 : (means.getMax() - means.getMin()) / largest;
-            double strength = Math.rint(ROUNDING * apart * between(values, all)) / ROUNDING;
+            double strength =
+                    Math.rint(ROUNDING_SCALE * apart * betweenCellVarianceFraction(values, all))
+                            / ROUNDING_SCALE;
             return Optional.of(
                     new Candidate(
                             new MetricDifference(metric, name, scale, cells, List.of(), strength),
-                            likelihood(values)));
+                            pValue(values)));
         }
 
         /// The fraction of the total variance that is between the cells.
-        private static double between(List<double[]> values, double[] all) {
+        private static double betweenCellVarianceFraction(List<double[]> values, double[] all) {
             double mean = Confidence.mean(all);
             double total = Arrays.stream(all).map(it -> (it - mean) * (it - mean)).sum();
             double between =
@@ -132,7 +136,7 @@ record MetricDifference(
             return Math.min(1, between / total);
         }
 
-        private static double likelihood(List<double[]> values) {
+        private static double pValue(List<double[]> values) {
             var repeated = values.stream().filter(cell -> cell.length > 1).toList();
             boolean varies = repeated.stream().anyMatch(cell -> cell[0] != cell[cell.length - 1]);
             if (!varies) {
@@ -142,30 +146,30 @@ record MetricDifference(
         }
     }
 
-    private static List<Candidate> unlikely(List<Candidate> asked) {
-        var sorted = asked.stream().mapToDouble(Candidate::likelihood).sorted().toArray();
+    private static List<Candidate> significantCandidates(List<Candidate> asked) {
+        var sorted = asked.stream().mapToDouble(Candidate::pValue).sorted().toArray();
         double limit = -1;
         for (int i = 0; i < sorted.length; i++) {
-            if (sorted[i] <= FALSE * (i + 1) / sorted.length) {
+            if (sorted[i] <= FALSE_DISCOVERY_RATE * (i + 1) / sorted.length) {
                 limit = sorted[i];
             }
         }
         double least = limit;
-        return asked.stream().filter(candidate -> candidate.likelihood() <= least).toList();
+        return asked.stream().filter(candidate -> candidate.pValue() <= least).toList();
     }
 
     private static MetricDifference better(MetricDifference one, MetricDifference other) {
         if (one.isMean() || other.isMean()) {
             return one.isMean() ? one : other;
         }
-        return other.strength() > one.strength() ? other : one;
+        return other.effectSize() > one.effectSize() ? other : one;
     }
 
     private boolean isMean() {
         return name.equals(SweepCells.name(metric, Statistic.Plain.MEAN));
     }
 
-    private static ValueUnit scale(Measurement measurement, Statistic statistic) {
+    private static ValueUnit unit(Measurement measurement, Statistic statistic) {
         return switch (measurement) {
             case Samples _ when !Objects.equals(statistic, Statistic.Plain.COUNT) -> ValueUnit.TIME;
             case Ratio _ -> ValueUnit.SHARE;
@@ -180,19 +184,21 @@ record MetricDifference(
         var interval = number.interval().orElse(new Confidence(mean, mean));
         return new Confidence(
                 mean < 0 ? interval.low() : Math.max(0, interval.low()),
-                scale == ValueUnit.SHARE ? Math.min(1, interval.high()) : interval.high());
+                unit == ValueUnit.SHARE ? Math.min(1, interval.high()) : interval.high());
     }
 
     /// A cell's mean and the half-width of its confidence interval: `3.402s ± 12.1ms`.
     String text(int cell) {
-        return cells.get(cell).map(number -> scale.text(number.mean()) + reach(number)).orElse("–");
+        return cells.get(cell)
+                .map(number -> unit.format(number.mean()) + formatMarginOfError(number))
+                .orElse("–");
     }
 
-    private String reach(Number number) {
+    private String formatMarginOfError(Number number) {
         return number.interval()
                 .map(interval -> interval.high() - number.mean())
                 .filter(reach -> reach > 0)
-                .map(reach -> " ± " + scale.text(reach))
+                .map(reach -> " ± " + unit.format(reach))
                 .orElse("");
     }
 }

@@ -60,7 +60,7 @@ public final class ParameterSweep implements Planner {
         }
 
         /// The cell's values, as in `suspect=3s topology.partitions=4`.
-        public String words() {
+        public String label() {
             return values.entrySet().stream()
                     .map(value -> value.getKey() + "=" + value.getValue())
                     .collect(Collectors.joining(" "));
@@ -118,18 +118,18 @@ public final class ParameterSweep implements Planner {
             var text = ScenarioWriter.write(scenario);
             var settings = Axis.settings(scenario);
             var values = new LinkedHashMap<String, String>();
-            settings.putAll(new SystemAxes(written).today(axes));
+            settings.putAll(new SystemAxes(written).currentValues(axes));
             for (var axis : axes) {
                 var whole = written.places().value(axis.path()).orElse("default");
                 values.put(
                         axis.path(),
                         settings.getOrDefault(
-                                ScenarioParser.FORMER_KEYS.current(axis.path()), whole));
+                                ScenarioParser.FORMER_KEYS.currentPath(axis.path()), whole));
             }
             var all = new ArrayList<Cell>();
             all.add(new Cell(0, values, text, replay, ""));
             for (var cell : cells) {
-                if (!PlanNormalizer.isSame(cell.scenario(), text)) {
+                if (!PlanNormalizer.equalIgnoringComments(cell.scenario(), text)) {
                     all.add(
                             new Cell(
                                     all.size(),
@@ -143,7 +143,7 @@ public final class ParameterSweep implements Planner {
         }
 
         /// A copy with other seeds.
-        public Plan with(Seeds other) {
+        public Plan withSeeds(Seeds other) {
             return new Plan(name, classPath, cells, leftOut, other);
         }
 
@@ -175,7 +175,7 @@ public final class ParameterSweep implements Planner {
         }
 
         /// The number of planned runs that a log already contains.
-        public long done(RunLog log) {
+        public long completedRuns(RunLog log) {
             return cells.stream()
                     .flatMapToLong(cell ->
                             StreamSupport.stream(seeds(cell).spliterator(), false)
@@ -196,7 +196,7 @@ public final class ParameterSweep implements Planner {
                                     .with("scenario", cell.scenario())
                                     .with("replay", cell.replay())
                                     .with("skipped", cell.skipped()))
-                    .map(JsonObject::line)
+                    .map(JsonObject::toCompactJson)
                     .collect(Collectors.joining("\n", "", "\n"));
         }
     }
@@ -223,7 +223,7 @@ public final class ParameterSweep implements Planner {
     }
 
     @Override
-    public Iterable<Task> next() {
+    public Iterable<Task> nextRound() {
         if (isPlanned) {
             return List.of();
         }
@@ -237,7 +237,7 @@ public final class ParameterSweep implements Planner {
 
     /// A sweep never ends early.
     @Override
-    public Optional<Ending> learn(Supplier<RunRecord> run) {
+    public Optional<Ending> onResult(Supplier<RunRecord> run) {
         return Optional.empty();
     }
 }

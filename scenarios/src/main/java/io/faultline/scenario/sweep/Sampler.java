@@ -50,7 +50,7 @@ public enum Sampler {
                 }
                 for (int i = 0; i < n; i++) {
                     double share = (layers[i] + random.nextUniform()) / n;
-                    points.get(i).put(axis.path(), axis.at(share));
+                    points.get(i).put(axis.path(), axis.valueAt(share));
                 }
             }
             return points;

@@ -24,17 +24,17 @@ import java.util.stream.IntStream;
 ///
 /// @param settings the fraction of the variance due to each setting, alone or in interaction, by
 ///   path; omits settings that never vary alone
-/// @param together the interacting pairs of settings, strongest first
-public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> together) {
+/// @param interactions the interacting pairs of settings, strongest first
+public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> interactions) {
 
     /// For interactions, a setting's values are subsampled to at most this many.
-    private static final int MOST_VALUES = 20;
+    private static final int MAX_VALUES = 20;
 
     /// Smaller interactions are not reported.
-    private static final double LEAST = 0.01;
+    private static final double MIN_INTERACTION = 0.01;
 
     /// Two interacting settings, and the fraction of the variance due to their interaction.
-    public record Pair(String one, String other, double share) {}
+    public record Pair(String one, String other, double varianceFraction) {}
 
     /// A cell with a known value of the metric.
     private record Point(Map<String, String> values, double number) {}
@@ -56,23 +56,24 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> toge
         var paths = List.copyOf(cells.getFirst().sequencedKeySet());
         var settings = new LinkedHashMap<String, Double>();
         for (var path : paths) {
-            total(points, path).ifPresent(own -> settings.put(path, Math.min(1, own / all)));
+            totalEffect(points, path).ifPresent(own -> settings.put(path, Math.min(1, own / all)));
         }
         var pairs = new ArrayList<Pair>();
         for (int i = 0; i < paths.size(); i++) {
             for (int j = i + 1; j < paths.size(); j++) {
-                double share = together(points, paths.get(i), paths.get(j)) / all;
-                if (share >= LEAST) {
+                double share = interactions(points, paths.get(i), paths.get(j)) / all;
+                if (share >= MIN_INTERACTION) {
                     pairs.add(new Pair(paths.get(i), paths.get(j), Math.min(1, share)));
                 }
             }
         }
-        pairs.sort((one, other) -> Double.compare(other.share(), one.share()));
+        pairs.sort(
+                (one, other) -> Double.compare(other.varianceFraction(), one.varianceFraction()));
         return Optional.of(new Sensitivity(settings, pairs));
     }
 
     /// The mean variance between cells that differ in nothing but one setting.
-    private static Optional<Double> total(List<Point> points, String path) {
+    private static Optional<Double> totalEffect(List<Point> points, String path) {
         double weighted = 0;
         long weight = 0;
         for (var group : groups(points, List.of(path))) {
@@ -91,9 +92,9 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> toge
 
     /// The variance due to the interaction of two settings: the part that their additive effects do
     /// not explain.
-    private static double together(List<Point> points, String one, String other) {
-        var ones = thinned(points, one);
-        var others = thinned(points, other);
+    private static double interactions(List<Point> points, String one, String other) {
+        var ones = subsampleValues(points, one);
+        var others = subsampleValues(points, other);
         double squares = 0;
         long rectangles = 0;
         for (var group : groups(points, List.of(one, other))) {
@@ -128,11 +129,11 @@ public record Sensitivity(SequencedMap<String, Double> settings, List<Pair> toge
         return rectangles == 0 ? 0 : squares / rectangles / 4 * ofOne * ofOther;
     }
 
-    private static List<String> thinned(List<Point> points, String path) {
+    private static List<String> subsampleValues(List<Point> points, String path) {
         var values = new LinkedHashSet<String>();
         points.forEach(point -> values.add(point.values().get(path)));
         var all = List.copyOf(values);
-        int step = Math.ceilDiv(all.size(), MOST_VALUES);
+        int step = Math.ceilDiv(all.size(), MAX_VALUES);
         return IntStream.range(0, all.size())
                 .filter(i -> i % step == 0)
                 .mapToObj(all::get)

@@ -18,17 +18,18 @@ import java.util.SequencedSet;
 /// The sensitivity analyses ([Sensitivity]) of several metrics in a parameter sweep, rendered as a
 /// text, HTML or JSON table of the variance that each setting explains.
 ///
-/// @param numbers the analysis of each metric by name, the most important first
-public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
+/// @param sensitivityByMetric the analysis of each metric by name, the most important first
+public record SensitivityTable(SequencedMap<String, Sensitivity> sensitivityByMetric) {
 
-    private static final String NOTHING = "none";
-    private static final double LITTLE = 0.05;
-    private static final int MOST_NUMBERS = 3;
-    private static final int MOST_PAIRS = 8;
-    private static final int MOST_COLUMNS = 8;
+    private static final String NO_EFFECT_LABEL = "none";
+    private static final double WEAK_EFFECT_THRESHOLD = 0.05;
+    private static final int MAX_METRICS = 3;
+    private static final int MAX_PAIRS = 8;
+    private static final int MAX_COLUMNS = 8;
 
     public SensitivityTable {
-        numbers = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(numbers));
+        sensitivityByMetric =
+                Collections.unmodifiableSequencedMap(new LinkedHashMap<>(sensitivityByMetric));
     }
 
     /// Whether there are fewer than two settings, so that there is nothing to compare.
@@ -38,7 +39,9 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
 
     private SequencedSet<String> settings() {
         var settings = new LinkedHashSet<String>();
-        numbers.values().forEach(it -> settings.addAll(it.settings().sequencedKeySet()));
+        sensitivityByMetric
+                .values()
+                .forEach(it -> settings.addAll(it.settings().sequencedKeySet()));
         return settings;
     }
 
@@ -48,23 +51,27 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
         rows.add(List.of("setting", "variance explained"));
         for (var setting : settings()) {
             var parts =
-                    behind(setting).stream()
-                            .limit(MOST_NUMBERS)
-                            .map(it -> percent(share(it, setting)) + " of " + it.getKey())
+                    metricsAffectedBy(setting).stream()
+                            .limit(MAX_METRICS)
+                            .map(it ->
+                                    percent(varianceFraction(it, setting)) + " of " + it.getKey())
                             .toList();
-            rows.add(List.of(setting, parts.isEmpty() ? NOTHING : String.join(", ", parts)));
+            rows.add(
+                    List.of(setting, parts.isEmpty() ? NO_EFFECT_LABEL : String.join(", ", parts)));
         }
         var lines = new ArrayList<>(TextColumns.aligned(rows));
-        lines.addAll(together());
+        lines.addAll(describeInteractions());
         return lines;
     }
 
     /// The metrics that a setting affects, in order. Weak effects are included only if there are no
     /// others.
-    private List<Map.Entry<String, Sensitivity>> behind(String setting) {
-        for (double least : new double[] {LITTLE, Double.MIN_VALUE}) {
+    private List<Map.Entry<String, Sensitivity>> metricsAffectedBy(String setting) {
+        for (double least : new double[] {WEAK_EFFECT_THRESHOLD, Double.MIN_VALUE}) {
             var found =
-                    numbers.entrySet().stream().filter(it -> share(it, setting) >= least).toList();
+                    sensitivityByMetric.entrySet().stream()
+                            .filter(it -> varianceFraction(it, setting) >= least)
+                            .toList();
             if (!found.isEmpty()) {
                 return found;
             }
@@ -72,16 +79,16 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
         return List.of();
     }
 
-    private static double share(Map.Entry<String, Sensitivity> number, String setting) {
+    private static double varianceFraction(Map.Entry<String, Sensitivity> number, String setting) {
         return number.getValue().settings().getOrDefault(setting, 0.0);
     }
 
-    private static String written(Sensitivity influence, String setting) {
+    private static String formatEffect(Sensitivity influence, String setting) {
         var share = influence.settings().get(setting);
         if (share == null) {
             return "–";
         }
-        return share == 0 ? NOTHING : percent(share);
+        return share == 0 ? NO_EFFECT_LABEL : percent(share);
     }
 
     /// Rounds to whole percent, since the estimate is no more precise.
@@ -90,11 +97,11 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
     }
 
     /// One sentence for each pair of interacting settings.
-    private List<String> together() {
+    private List<String> describeInteractions() {
         var sentences = new ArrayList<String>();
-        numbers.forEach((number, influence) ->
+        sensitivityByMetric.forEach((number, influence) ->
                 influence
-                        .together()
+                        .interactions()
                         .forEach(pair ->
                                 sentences.add(
                                         "interaction of %s and %s on %s: %s"
@@ -102,8 +109,8 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
                                                         pair.one(),
                                                         pair.other(),
                                                         number,
-                                                        percent(pair.share())))));
-        return sentences.subList(0, Math.min(MOST_PAIRS, sentences.size()));
+                                                        percent(pair.varianceFraction())))));
+        return sentences.subList(0, Math.min(MAX_PAIRS, sentences.size()));
     }
 
     /// Writes the table as part of an HTML report.
@@ -114,30 +121,31 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
                         + " a");
         html.raw(" setting that has no effect explains none of it.</p>\n");
         html.raw("<div class=\"card\">");
-        var shown = numbers.entrySet().stream().limit(MOST_COLUMNS).toList();
-        var table = html.matrix(settings()).corner();
+        var shown = sensitivityByMetric.entrySet().stream().limit(MAX_COLUMNS).toList();
+        var table = html.matrix(settings()).cornerCell();
         table.columns(shown.stream().map(Map.Entry::getKey).toList());
-        table.rows(setting -> {
+        table.writeRows(setting -> {
             html.rowHeading(setting);
             for (var number : shown) {
-                double share = share(number, setting);
-                var shade = share == 0 ? "gap" : CampaignHtml.shade(share);
-                html.cell(shade, written(number.getValue(), setting));
+                double share = varianceFraction(number, setting);
+                var shade = share == 0 ? "gap" : CampaignHtml.shadeClass(share);
+                html.cell(shade, formatEffect(number.getValue(), setting));
             }
         });
-        together().forEach(sentence -> html.element("p", sentence));
+        describeInteractions().forEach(sentence -> html.element("p", sentence));
         html.raw("</div>\n");
     }
 
     public JsonObject json() {
         var json = new JsonObject();
-        numbers.forEach((number, influence) -> {
+        sensitivityByMetric.forEach((number, influence) -> {
             var shares = new JsonObject();
             influence.settings().forEach(shares::with);
             influence
-                    .together()
+                    .interactions()
                     .forEach(pair ->
-                            shares.with(pair.one() + " with " + pair.other(), pair.share()));
+                            shares.with(
+                                    pair.one() + " with " + pair.other(), pair.varianceFraction()));
             json.with(number, shares);
         });
         return json;

@@ -27,29 +27,32 @@ import java.util.stream.Stream;
 /// @param report the results of the sweep
 /// @param plan the cells and seeds
 /// @param cells the statistics of each cell
-/// @param contrasts the metrics that differ, the largest difference first
-/// @param howFar a description of the progress, if the sweep is still running
+/// @param metricDifferences the metrics that differ, the largest difference first
+/// @param progress a description of the progress, if the sweep is still running
 public record SweepPage(
         SweepReport report,
         ParameterSweep.Plan plan,
         SweepCells cells,
-        List<MetricDifference> contrasts,
-        Optional<String> howFar) {
+        List<MetricDifference> metricDifferences,
+        Optional<String> progress) {
 
     public static final String NAME = "sweep.html";
 
-    private static final int MOST_FIGURES = 40;
-    private static final int MOST_IN_MAPS = 20_000;
-    private static final int MOST_ROWS = 500;
-    private static final int MOST_COLUMNS = 5;
-    private static final int MOST_COMMANDS = 8;
+    private static final int MAX_CHARTS = 40;
+    private static final int MAX_HEAT_MAP_CELLS = 20_000;
+    private static final int MAX_ROWS = 500;
+    private static final int MAX_COLUMNS = 5;
+    private static final int MAX_COMMANDS = 8;
 
     /// The chart data of one statistic.
     ///
-    /// @param alike the names of other statistics with identical values
+    /// @param identicalStatistics the names of other statistics with identical values
     /// @param means by cell index; empty where a cell has no value
     private record Shown(
-            String name, List<String> alike, ValueUnit scale, List<Optional<Point>> means) {
+            String name,
+            List<String> identicalStatistics,
+            ValueUnit unit,
+            List<Optional<Point>> means) {
 
         /// @param low the lower confidence bound; the mean itself if there is no interval
         record Point(double mean, double low, double high) {}
@@ -57,8 +60,8 @@ public record SweepPage(
         static Shown of(MetricDifference contrast) {
             return new Shown(
                     contrast.name(),
-                    contrast.alike(),
-                    contrast.scale(),
+                    contrast.identicalStatistics(),
+                    contrast.unit(),
                     contrast.cells().stream()
                             .map(cell ->
                                     cell.map(number -> {
@@ -70,7 +73,7 @@ public record SweepPage(
         }
 
         /// The fraction of runs with a violation, unless it is the same in all cells.
-        static Optional<Shown> violated(List<Found> cells) {
+        static Optional<Shown> ofViolationRate(List<Found> cells) {
             var shares =
                     cells.stream()
                             .map(found ->
@@ -88,7 +91,7 @@ public record SweepPage(
         }
 
         /// A point's position between the smallest and the largest mean, from 0 to 1.
-        double place(Point point) {
+        double relativePosition(Point point) {
             var all = means.stream().flatMap(Optional::stream).mapToDouble(Point::mean);
             var ends = all.summaryStatistics();
             double span = ends.getMax() - ends.getMin();
@@ -97,36 +100,36 @@ public record SweepPage(
     }
 
     String html() {
-        return CampaignHtml.page("sweep: " + plan.name(), howFar, this::fill);
+        return CampaignHtml.page("sweep: " + plan.name(), progress, this::writeBody);
     }
 
-    private void fill(Html html) {
-        banner(html);
+    private void writeBody(Html html) {
+        writeBanner(html);
         var facts = new LinkedHashMap<String, String>();
-        facts.put("Runs", report.headline(howFar.isPresent()));
+        facts.put("Runs", report.headline(progress.isPresent()));
         facts.put("Varied", String.join(", ", paths()));
-        report.leftOut().ifPresent(text -> facts.put("Excluded", text));
+        report.describeExcludedCells().ifPresent(text -> facts.put("Excluded", text));
         facts.put("Version", report.version());
-        CampaignHtml.facts(facts, html);
+        CampaignHtml.writeFacts(facts, html);
         var shown = new ArrayList<Shown>();
-        Shown.violated(cells.runnable()).ifPresent(shown::add);
-        contrasts.stream().map(Shown::of).forEach(shown::add);
-        differences(shown, html);
-        if (!report.influences().isEmpty()) {
-            CampaignHtml.section("Which settings matter", html);
-            report.influences().write(html);
+        Shown.ofViolationRate(cells.runnable()).ifPresent(shown::add);
+        metricDifferences.stream().map(Shown::of).forEach(shown::add);
+        writeDifferences(shown, html);
+        if (!report.sensitivities().isEmpty()) {
+            CampaignHtml.writeSectionHeading("Which settings matter", html);
+            report.sensitivities().write(html);
         }
-        table(shown, html);
-        CampaignHtml.meanings(shown.stream().map(Shown::name).toList(), html);
+        writeTable(shown, html);
+        CampaignHtml.writeDefinitions(shown.stream().map(Shown::name).toList(), html);
         new LatencyTables(
                         cells.runnable(),
-                        contrasts.stream()
+                        metricDifferences.stream()
                                 .map(MetricDifference::metric)
                                 .distinct()
-                                .limit(MOST_COLUMNS)
+                                .limit(MAX_COLUMNS)
                                 .toList())
                 .write(html);
-        commands(html);
+        writeCommands(html);
         html.raw(
                 "<p class=\"note\">In this directory, <code>cells.csv</code> contains the metrics"
                         + " per ");
@@ -134,15 +137,15 @@ public record SweepPage(
         html.raw("</p>\n");
     }
 
-    private void banner(Html html) {
+    private void writeBanner(Html html) {
         var counts = new LinkedHashMap<String, Long>();
         for (var answer : List.of(Answer.VIOLATED, Answer.INCONCLUSIVE, Answer.HELD)) {
             counts.put(
                     answer.mark() + " " + Kind.name(answer),
                     cells.all().stream().mapToLong(found -> found.count(answer)).sum());
         }
-        if (howFar.isPresent()) {
-            Banner.unfinished("sweep", plan.name(), howFar.get()).write(counts, html);
+        if (progress.isPresent()) {
+            Banner.inProgress("sweep", plan.name(), progress.get()).write(counts, html);
             return;
         }
         boolean hasProved = cells.all().stream().anyMatch(found -> found.conclusive() > 0);
@@ -157,28 +160,28 @@ public record SweepPage(
                                         ? ""
                                         : "No run was conclusive, so it is unknown whether the"
                                                 + " expectations hold. ")
-                                + meaning())
+                                + interpretation())
                 .write(counts, html);
     }
 
-    private String meaning() {
+    private String interpretation() {
         long all = cells.compared();
         if (all < 2) {
             return all == 0
                     ? "Nothing was run."
                     : "There is only one cell, so there is nothing to compare.";
         }
-        if (contrasts.isEmpty()) {
+        if (metricDifferences.isEmpty()) {
             return "No metric differs significantly between the %s."
                     .formatted(Quantity.count(all, "cell"));
         }
         return "%s between %s; largest differences: %s."
                 .formatted(
-                        contrasts.size() == 1
+                        metricDifferences.size() == 1
                                 ? "1 metric differs"
-                                : Quantity.count(contrasts.size()) + " metrics differ",
+                                : Quantity.count(metricDifferences.size()) + " metrics differ",
                         Quantity.count(all, "cell"),
-                        contrasts.stream()
+                        metricDifferences.stream()
                                 .limit(3)
                                 .map(MetricDifference::metric)
                                 .collect(Collectors.joining(", ")));
@@ -188,8 +191,8 @@ public record SweepPage(
         return List.copyOf(plan.cells().getFirst().values().sequencedKeySet());
     }
 
-    private void differences(List<Shown> shown, Html html) {
-        CampaignHtml.section("Differences between cells", html);
+    private void writeDifferences(List<Shown> shown, Html html) {
+        CampaignHtml.writeSectionHeading("Differences between cells", html);
         int paths = paths().size();
         long rows = values(0).size();
         long columns = paths == 2 ? values(1).size() : 1;
@@ -197,7 +200,7 @@ public record SweepPage(
         boolean isMap = paths == 2 && rows * columns <= 2L * plan.cells().size();
         if (shown.isEmpty() || cells.compared() < 2) {
             html.raw("<div class=\"card\">");
-            html.element("p", meaning());
+            html.element("p", interpretation());
             html.raw("</div>\n");
             return;
         }
@@ -207,15 +210,17 @@ public record SweepPage(
             return;
         }
         long most =
-                paths == 1 ? MOST_FIGURES : Math.max(1, MOST_IN_MAPS / Math.max(1, rows * columns));
+                paths == 1
+                        ? MAX_CHARTS
+                        : Math.max(1, MAX_HEAT_MAP_CELLS / Math.max(1, rows * columns));
         html.raw(paths == 1 ? "<div class=\"grid\">\n" : "<div class=\"tables\">\n");
         shown.stream()
                 .limit(most)
                 .forEach(one -> {
                     if (paths == 1) {
-                        line(one, html);
+                        writeLineChart(one, html);
                     } else {
-                        map(one, html);
+                        writeHeatMap(one, html);
                     }
                 });
         html.raw("</div>\n");
@@ -250,7 +255,7 @@ public record SweepPage(
                         .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
-    private void line(Shown shown, Html html) {
+    private void writeLineChart(Shown shown, Html html) {
         var points = new ArrayList<SweepChart.Point>();
         var runnable = cells.runnable();
         for (int i = 0; i < runnable.size(); i++) {
@@ -263,80 +268,80 @@ public record SweepPage(
                                             label, point.mean(), point.low(), point.high())));
         }
         html.raw("<figure class=\"card\"><figcaption>");
-        title(shown, html);
+        writeTitle(shown, html);
         html.raw("</figcaption>");
         var title = shown.name() + " by " + paths().getFirst();
-        html.raw(new SweepChart(title, shown.scale(), points).svg());
+        html.raw(new SweepChart(title, shown.unit(), points).svg());
         html.raw("<details><summary>Values</summary>");
-        var table = html.table("numbers", points).narrow();
-        table.rows(point -> {
+        var table = html.table("numbers", points).withoutContainer();
+        table.writeRows(point -> {
             html.element("td", point.label());
-            html.number("", shown.scale().text(point.mean()));
-            html.number("", interval(shown.scale(), point.low(), point.high()));
+            html.numberCell("", shown.unit().format(point.mean()));
+            html.numberCell("", formatInterval(shown.unit(), point.low(), point.high()));
         });
         html.raw("</details></figure>\n");
     }
 
-    private static void title(Shown shown, Html html) {
+    private static void writeTitle(Shown shown, Html html) {
         html.element("h3", shown.name());
-        if (!shown.alike().isEmpty()) {
+        if (!shown.identicalStatistics().isEmpty()) {
             html.raw("<p class=\"note\">Identical to ");
-            html.text(String.join(", ", shown.alike()));
+            html.text(String.join(", ", shown.identicalStatistics()));
             html.raw("</p>");
         }
     }
 
-    private static String interval(ValueUnit scale, double low, double high) {
-        return scale.text(low).equals(scale.text(high))
+    private static String formatInterval(ValueUnit scale, double low, double high) {
+        return scale.format(low).equals(scale.format(high))
                 ? ""
-                : scale.text(low) + " to " + scale.text(high);
+                : scale.format(low) + " to " + scale.format(high);
     }
 
-    private void map(Shown shown, Html html) {
+    private void writeHeatMap(Shown shown, Html html) {
         var byValues = new HashMap<List<String>, Integer>(); // never iterated
         var runnable = cells.runnable();
         for (int i = 0; i < runnable.size(); i++) {
             byValues.put(List.copyOf(runnable.get(i).cell().values().sequencedValues()), i);
         }
         html.raw("<div class=\"card\">");
-        title(shown, html);
-        var table = html.matrix(values(0)).corner().columns(values(1));
+        writeTitle(shown, html);
+        var table = html.matrix(values(0)).cornerCell().columns(values(1));
         table.caption(paths().get(0) + " ↓   " + paths().get(1) + " →");
-        table.rows(row -> {
+        table.writeRows(row -> {
             html.rowHeading(row);
             for (var column : values(1)) {
                 var cell = Optional.ofNullable(byValues.get(List.of(row, column)));
-                cell(shown, cell.flatMap(shown.means()::get), html);
+                writeCell(shown, cell.flatMap(shown.means()::get), html);
             }
         });
         html.raw("</div>\n");
     }
 
-    private static void cell(Shown shown, Optional<Shown.Point> at, Html html) {
+    private static void writeCell(Shown shown, Optional<Shown.Point> at, Html html) {
         if (at.isEmpty()) {
             html.raw("<td class=\"gap\">–</td>");
             return;
         }
         var point = at.get();
-        html.raw("<td class=\"" + CampaignHtml.shade(shown.place(point)) + "\">");
-        html.text(shown.scale().text(point.mean()));
-        var interval = interval(shown.scale(), point.low(), point.high());
+        html.raw("<td class=\"" + CampaignHtml.shadeClass(shown.relativePosition(point)) + "\">");
+        html.text(shown.unit().format(point.mean()));
+        var interval = formatInterval(shown.unit(), point.low(), point.high());
         if (!interval.isEmpty()) {
             html.element("small", interval);
         }
         html.raw("</td>");
     }
 
-    private void table(List<Shown> shown, Html html) {
-        CampaignHtml.section("Cells", html);
-        var columns = shown.subList(0, Math.min(MOST_COLUMNS, shown.size()));
+    private void writeTable(List<Shown> shown, Html html) {
+        CampaignHtml.writeSectionHeading("Cells", html);
+        var columns = shown.subList(0, Math.min(MAX_COLUMNS, shown.size()));
         html.raw("<div class=\"card\">");
-        var rows = cells.all().subList(0, Math.min(MOST_ROWS, cells.all().size()));
+        var rows = cells.all().subList(0, Math.min(MAX_ROWS, cells.all().size()));
         var table = html.matrix(rows).columns(paths());
         table.columns(Stream.of(Answer.values()).map(Kind::name).toList());
         table.columns(columns.stream().map(Shown::name).toList());
-        var positions = IntStream.range(0, MOST_ROWS).iterator(); // among the cells that ran
-        table.rows(found -> {
+        var positions = IntStream.range(0, MAX_ROWS).iterator(); // among the cells that ran
+        table.writeRows(found -> {
             found.cell().values().sequencedValues().forEach(html::rowHeading);
             if (found.cell().isSkipped()) {
                 html.write(
@@ -346,32 +351,32 @@ public record SweepPage(
             }
             Stream.of(Answer.values()).map(found::count).forEach(it -> html.cell("gap", it));
             int position = positions.nextInt();
-            columns.forEach(column -> cell(column, column.means().get(position), html));
+            columns.forEach(column -> writeCell(column, column.means().get(position), html));
         });
-        if (cells.all().size() > MOST_ROWS) {
+        if (cells.all().size() > MAX_ROWS) {
             html.element(
                     "p",
                     "… and "
-                            + Quantity.count(cells.all().size() - MOST_ROWS, "more cell")
+                            + Quantity.count(cells.all().size() - MAX_ROWS, "more cell")
                             + "; see cells.csv.");
         }
         html.raw("</div>\n");
     }
 
-    private void commands(Html html) {
+    private void writeCommands(Html html) {
         var runnable = cells.runnable();
-        CampaignHtml.section("Reproduce a run", html);
+        CampaignHtml.writeSectionHeading("Reproduce a run", html);
         html.raw("<div class=\"card\"><p>Run a single cell with any of its seeds:");
         html.raw("</p>\n");
         var first = plan.seeds().part(1, 1).iterator().next();
-        for (var found : runnable.subList(0, Math.min(MOST_COMMANDS, runnable.size()))) {
-            CampaignHtml.command("Run", found.cell().replay() + " --seed " + first, html);
+        for (var found : runnable.subList(0, Math.min(MAX_COMMANDS, runnable.size()))) {
+            CampaignHtml.writeCommand("Run", found.cell().replay() + " --seed " + first, html);
         }
-        if (runnable.size() > MOST_COMMANDS) {
+        if (runnable.size() > MAX_COMMANDS) {
             html.element(
                     "p",
                     "… and "
-                            + Quantity.count(runnable.size() - MOST_COMMANDS, "more cell")
+                            + Quantity.count(runnable.size() - MAX_COMMANDS, "more cell")
                             + "; see sweep.json for the commands.");
         }
         html.raw("</div>\n");

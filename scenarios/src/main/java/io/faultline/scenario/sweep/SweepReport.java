@@ -31,17 +31,17 @@ public final class SweepReport {
     /// Incremented when a change to the files could break a reader.
     public static final int SCHEMA_VERSION = 1;
 
-    private static final int MOST_SHOWN = 3;
+    private static final int MAX_METRICS_SHOWN = 3;
 
     /// A line has no room for more settings.
-    private static final int MOST_VARIED = 6;
+    private static final int MAX_SETTINGS_SHOWN = 6;
 
     private final ParameterSweep.Plan plan;
     private final RunLog log;
     private final String version;
     private final SweepCells cells;
-    private final List<MetricDifference> contrasts;
-    private final SensitivityTable influences;
+    private final List<MetricDifference> metricDifferences;
+    private final SensitivityTable sensitivities;
 
     /// @param plan the cells and seeds
     /// @param log the recorded runs
@@ -51,8 +51,8 @@ public final class SweepReport {
         this.log = log;
         this.version = version;
         this.cells = new SweepCells(plan, log);
-        this.contrasts = MetricDifference.of(cells);
-        this.influences = influences(contrasts, cells);
+        this.metricDifferences = MetricDifference.of(cells);
+        this.sensitivities = sensitivities(metricDifferences, cells);
     }
 
     String version() {
@@ -61,7 +61,7 @@ public final class SweepReport {
 
     /// Whether every planned run has finished.
     public boolean isComplete() {
-        return plan.done(log) == plan.size();
+        return plan.completedRuns(log) == plan.size();
     }
 
     /// A run that makes the sweep itself fail, because it broke down or was nondeterministic.
@@ -73,7 +73,7 @@ public final class SweepReport {
 
     /// The most severe run that broke down or was nondeterministic. Violations do not count, since
     /// measuring them is the purpose of a sweep.
-    public Optional<Fault> worst() {
+    public Optional<Fault> worstBrokenRun() {
         return cells.all().stream()
                 .flatMap(found ->
                         found.rows().stream()
@@ -104,15 +104,15 @@ public final class SweepReport {
 
     /// `sweep.json` as a text.
     public String json() {
-        return object().text();
+        return toJsonObject().toIndentedJson();
     }
 
     /// Writes `sweep.json` as formatted JSON.
     public void writeJson(OutputStream out) {
-        object().write(out);
+        toJsonObject().write(out);
     }
 
-    private JsonObject object() {
+    private JsonObject toJsonObject() {
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
                 .with("version", version)
@@ -121,7 +121,7 @@ public final class SweepReport {
                 .with("ended", isComplete() ? Campaign.Ending.ALL : Campaign.Ending.INTERRUPTED)
                 .with("complete", isComplete())
                 .with("leftOut", plan.leftOut())
-                .with("influence", influences.json())
+                .with("influence", sensitivities.json())
                 .with("cells", cells.all().stream().map(this::json));
     }
 
@@ -181,8 +181,9 @@ public final class SweepReport {
     public String text() {
         var lines = new ArrayList<String>();
         lines.add(headline(false));
-        leftOut().ifPresent(lines::add);
-        var shown = contrasts.subList(0, Math.min(MOST_SHOWN, contrasts.size()));
+        describeExcludedCells().ifPresent(lines::add);
+        var shown =
+                metricDifferences.subList(0, Math.min(MAX_METRICS_SHOWN, metricDifferences.size()));
         var table = new ArrayList<List<String>>();
         var head =
                 new ArrayList<>(
@@ -196,7 +197,7 @@ public final class SweepReport {
         table.add(head);
         int position = 0;
         for (var found : cells.all()) {
-            var row = new ArrayList<>(List.of(found.cell().words()));
+            var row = new ArrayList<>(List.of(found.cell().label()));
             if (found.cell().isSkipped()) {
                 row.add("skipped: " + found.cell().skipped());
             } else {
@@ -214,29 +215,32 @@ public final class SweepReport {
             }
             table.add(row);
         }
-        if (cells.all().getFirst().cell().values().size() <= MOST_VARIED) {
+        if (cells.all().getFirst().cell().values().size() <= MAX_SETTINGS_SHOWN) {
             lines.addAll(TextColumns.aligned(table));
         } else {
             lines.add(Quantity.count(cells.all().size(), "cell") + ": see cells.csv");
         }
-        if (contrasts.isEmpty() && cells.compared() > 1) {
+        if (metricDifferences.isEmpty() && cells.compared() > 1) {
             lines.add("no metric differs significantly between the cells");
-        } else if (contrasts.size() > shown.size()) {
+        } else if (metricDifferences.size() > shown.size()) {
             lines.add(
-                    Quantity.count(contrasts.size() - shown.size(), "more metric")
-                            + (contrasts.size() - shown.size() == 1 ? " differs" : " differ")
+                    Quantity.count(metricDifferences.size() - shown.size(), "more metric")
+                            + (metricDifferences.size() - shown.size() == 1
+                                    ? " differs"
+                                    : " differ")
                             + " between the cells: see "
                             + SweepPage.NAME);
         }
-        if (!influences.isEmpty()) {
+        if (!sensitivities.isEmpty()) {
             lines.add("");
-            lines.addAll(influences.lines());
+            lines.addAll(sensitivities.lines());
         }
         return String.join("\n", lines) + "\n";
     }
 
     /// The sensitivity analysis of each metric that differs.
-    private static SensitivityTable influences(List<MetricDifference> contrasts, SweepCells cells) {
+    private static SensitivityTable sensitivities(
+            List<MetricDifference> contrasts, SweepCells cells) {
         var values = cells.runnable().stream().map(found -> found.cell().values()).toList();
         var numbers = new LinkedHashMap<String, Sensitivity>();
         for (var contrast : contrasts) {
@@ -249,8 +253,8 @@ public final class SweepReport {
         return new SensitivityTable(numbers);
     }
 
-    SensitivityTable influences() {
-        return influences;
+    SensitivityTable sensitivities() {
+        return sensitivities;
     }
 
     /// The scenario name, the seeds, and the progress if the sweep is incomplete.
@@ -261,24 +265,24 @@ public final class SweepReport {
                 + ", "
                 + (plan.seeds().parts() > 1
                         ? Quantity.count(plan.size(), "run") + " with seeds "
-                        : seeds() + " per cell: ")
+                        : describeSeeds() + " per cell: ")
                 + plan.seeds()
                 + (isComplete()
                         ? ""
                         : (goesOn ? "; still running, after " : "; interrupted after ")
-                                + Quantity.count(plan.done(log))
+                                + Quantity.count(plan.completedRuns(log))
                                 + " of "
                                 + Quantity.count(plan.size(), "run"));
     }
 
-    private String seeds() {
+    private String describeSeeds() {
         return plan.seeds().count() == 1
                 ? "one seed"
                 : Quantity.count(plan.seeds().count(), "seed");
     }
 
     /// A sentence about the cells that constraints excluded, if any.
-    Optional<String> leftOut() {
+    Optional<String> describeExcludedCells() {
         return plan.leftOut() == 0
                 ? Optional.empty()
                 : Optional.of(
@@ -293,7 +297,7 @@ public final class SweepReport {
     /// Renders `sweep.html`.
     ///
     /// @param howFar a description of the progress, if the sweep is still running
-    public String page(Optional<String> howFar) {
-        return new SweepPage(this, plan, cells, contrasts, howFar).html();
+    public String html(Optional<String> howFar) {
+        return new SweepPage(this, plan, cells, metricDifferences, howFar).html();
     }
 }

@@ -136,7 +136,7 @@ public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells
             }
             case Frequency rate -> {
                 line.add("" + rate.count());
-                line.add(number(rate.aDay()));
+                line.add(number(rate.perDay()));
                 line.addAll(List.of("", "", ""));
                 SweepCells.QUANTILES.forEach((_, _) -> line.add(""));
             }
@@ -179,7 +179,7 @@ public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells
     }
 
     private static void line(CsvWriter csv, List<String> fields) {
-        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::guarded).toList());
+        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::escape).toList());
     }
 
     private static String number(OptionalDouble value) {

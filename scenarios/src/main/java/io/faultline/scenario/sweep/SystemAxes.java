@@ -20,46 +20,53 @@ public final class SystemAxes {
 
     private static final String DETECTOR = "protocol.detector";
 
-    private final ParsedScenario written;
+    private final ParsedScenario parsedScenario;
     private final Optional<SystemSettings> system;
 
-    public SystemAxes(ParsedScenario written) {
-        this.written = written;
-        this.system = written.system();
+    public SystemAxes(ParsedScenario parsedScenario) {
+        this.parsedScenario = parsedScenario;
+        this.system = parsedScenario.system();
     }
 
     /// The path that `tune` varies by default: the detector, unless the preset only configures
     /// something else, such as elections.
     public String defaultPath() {
-        return behind(DETECTOR).isEmpty() && !behind(PresetOverrides.AT).isEmpty()
-                ? PresetOverrides.AT
+        return sourceSettings(DETECTOR).isEmpty()
+                        && !sourceSettings(PresetOverrides.PRESET_PATH).isEmpty()
+                ? PresetOverrides.PRESET_PATH
                 : DETECTOR;
     }
 
-    /// Like [Axis#around], but varies the system's settings instead of the model settings that are
-    /// derived from them.
-    public List<Axis> around(Source source, String path) {
-        var names = written.systemSetting(path).map(List::of).orElseGet(() -> behind(path));
+    /// Like [Axis#aroundCurrentValues], but varies the system's settings instead of the model
+    /// settings that are derived from them.
+    public List<Axis> aroundCurrentValues(Source source, String path) {
+        var names =
+                parsedScenario
+                        .systemSetting(path)
+                        .map(List::of)
+                        .orElseGet(() -> sourceSettings(path));
         if (names.isEmpty() || system.isEmpty()) {
-            return Axis.around(written.scenario(), source, path);
+            return Axis.aroundCurrentValues(parsedScenario.scenario(), source, path);
         }
         var own =
-                Axis.times(written.scenario(), source, path).stream()
-                        .filter(axis -> isOwn(axis.path()));
-        return Stream.concat(names.stream().map(this::around), own).toList();
+                Axis.durationAxes(parsedScenario.scenario(), source, path).stream()
+                        .filter(axis -> isSetByScenario(axis.path()));
+        return Stream.concat(names.stream().map(this::aroundCurrentValues), own).toList();
     }
 
-    private List<String> behind(String path) {
-        return system.map(it -> it.behind(path.equals(PresetOverrides.AT) ? "protocol" : path))
+    private List<String> sourceSettings(String path) {
+        return system.map(it ->
+                        it.sourceSettings(
+                                path.equals(PresetOverrides.PRESET_PATH) ? "protocol" : path))
                 .orElse(List.of());
     }
 
-    private boolean isOwn(String path) {
-        return written.scenario().params().containsKey(path)
-                || written.places().of(path).filter(it -> it.preset().isEmpty()).isPresent();
+    private boolean isSetByScenario(String path) {
+        return parsedScenario.scenario().params().containsKey(path)
+                || parsedScenario.places().of(path).filter(it -> it.preset().isEmpty()).isPresent();
     }
 
-    private Axis around(String name) {
+    private Axis aroundCurrentValues(String name) {
         var today = system.orElseThrow().value(name);
         boolean isCount = !today.isTime() && today.value() == Math.rint(today.value());
         var values =
@@ -76,17 +83,19 @@ public final class SystemAxes {
 
     /// A parameter of the scenario may hide the system's name.
     private String path(String name) {
-        return written.systemSetting(name).isPresent() ? name : PresetOverrides.AT + "." + name;
+        return parsedScenario.systemSetting(name).isPresent()
+                ? name
+                : PresetOverrides.PRESET_PATH + "." + name;
     }
 
     /// Replaces each axis of a model setting that mirrors a setting of the system by that setting.
     /// The real system cannot change one of its derived values alone.
     ///
     /// @param remarks receives a message for each replacement
-    public List<Axis> restated(List<Axis> axes, Consumer<String> remarks) {
+    public List<Axis> toSystemAxes(List<Axis> axes, Consumer<String> remarks) {
         var byPath = new LinkedHashMap<String, Axis>();
         for (var axis : axes) {
-            var restated = system.flatMap(it -> restated(axis, it));
+            var restated = system.flatMap(it -> toSystemAxes(axis, it));
             restated.ifPresent(it ->
                     remarks.accept(
                             "preset '%s' derives %s from %s, so the latter is varied instead"
@@ -97,7 +106,7 @@ public final class SystemAxes {
         return List.copyOf(byPath.values());
     }
 
-    private Optional<Axis> restated(Axis axis, SystemSettings settings) {
+    private Optional<Axis> toSystemAxes(Axis axis, SystemSettings settings) {
         var values =
                 axis.values().stream().map(it -> it.split("\\.\\.", -1)[0]).distinct().toList();
         return settings.nameOf(axis.path())
@@ -113,26 +122,28 @@ public final class SystemAxes {
     }
 
     /// The current values of the axes that vary the system, spelled like the axis's own values.
-    public Map<String, String> today(List<Axis> axes) {
+    public Map<String, String> currentValues(List<Axis> axes) {
         var today = new LinkedHashMap<String, String>();
         system.ifPresent(settings -> {
-            today.put(PresetOverrides.AT, settings.preset());
+            today.put(PresetOverrides.PRESET_PATH, settings.preset());
             for (var axis : axes) {
-                written.systemSetting(axis.path())
-                        .ifPresent(name -> today.put(axis.path(), today(settings, name, axis)));
+                parsedScenario
+                        .systemSetting(axis.path())
+                        .ifPresent(name ->
+                                today.put(axis.path(), currentValues(settings, name, axis)));
             }
         });
         return today;
     }
 
-    private static String today(SystemSettings settings, String name, Axis axis) {
+    private static String currentValues(SystemSettings settings, String name, Axis axis) {
         var value = settings.value(name);
         return axis.values().stream()
                 .filter(text -> settings.read(name, text).equals(Optional.of(value)))
                 .findFirst()
                 .orElse(
                         axis.values().getFirst().matches("[0-9.]+|true|false")
-                                ? settings.bare(name, value)
+                                ? settings.formatInSystemUnit(name, value)
                                 : value.text());
     }
 }

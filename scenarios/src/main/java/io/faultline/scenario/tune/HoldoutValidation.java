@@ -14,83 +14,89 @@ import java.util.stream.Stream;
 /// held-out seeds, which played no part in the selection. Only statistically significant
 /// differences count towards the [Verdict].
 ///
-/// @param today the runs with the current settings
+/// @param current the runs with the current settings
 /// @param best the runs with the best settings
 /// @param goals the constraints to meet
 /// @param costs the objectives to optimise
 /// @param differences the comparison of each statistic
-/// @param shown the statistics that differ significantly
+/// @param significantMetrics the statistics that differ significantly
 record HoldoutValidation(
-        TuningCandidate today,
+        TuningCandidate current,
         TuningCandidate best,
         List<TuningGoal> goals,
         List<TuningObjective> costs,
         List<MetricChange> differences,
-        Set<ComparedMetric> shown) {
+        Set<ComparedMetric> significantMetrics) {
 
     static HoldoutValidation of(TuningCandidate today, TuningCandidate best, Tuner.Plan plan) {
-        var figures = new ArrayList<>(plan.figures());
-        figures.add(ComparedMetric.FAILING);
-        var differences = figures.stream().map(figure -> today.contrast(best, figure)).toList();
+        var figures = new ArrayList<>(plan.comparedMetrics());
+        figures.add(ComparedMetric.FAILURE_RATE);
+        var differences = figures.stream().map(figure -> today.compareWith(best, figure)).toList();
         return new HoldoutValidation(
                 today,
                 best,
                 plan.goals(),
                 plan.costs(),
                 differences,
-                Comparison.shown(differences));
+                Comparison.significantChanges(differences));
     }
 
     Verdict verdict() {
-        if (best.isDisqualified() || missed().isPresent() || gain().isEmpty()) {
+        if (best.isDisqualified() || missedGoal().isPresent() || firstImprovement().isEmpty()) {
             return Verdict.UNSURE;
         }
-        return price().isEmpty() ? Verdict.BETTER : Verdict.MIXED;
+        return firstRegression().isEmpty() ? Verdict.BETTER : Verdict.MIXED;
     }
 
     /// A goal that the best settings miss with these seeds.
-    Optional<TuningGoal> missed() {
-        return goals.stream().filter(goal -> !goal.isReached(best)).findFirst();
+    Optional<TuningGoal> missedGoal() {
+        return goals.stream().filter(goal -> !goal.isMetBy(best)).findFirst();
     }
 
     /// Describes the first improvement: a goal that the current settings miss, a lower failure
     /// rate, or an objective.
-    Optional<String> gain() {
-        var missedToday = goals.stream().filter(goal -> !goal.isReached(today)).toList();
+    Optional<String> firstImprovement() {
+        var missedToday = goals.stream().filter(goal -> !goal.isMetBy(current)).toList();
         return Stream.of(
-                        missedToday.stream().map(TuningGoal::margin).flatMap(this::less),
-                        missedToday.stream().map(TuningGoal::figure).flatMap(this::isNew),
-                        less(new TuningObjective(ComparedMetric.FAILING, false)),
-                        costs.stream().flatMap(this::less))
+                        missedToday.stream()
+                                .map(TuningGoal::marginObjective)
+                                .flatMap(this::describeImprovement),
+                        missedToday.stream()
+                                .map(TuningGoal::metric)
+                                .flatMap(this::describeIfNewlyMeasured),
+                        describeImprovement(
+                                new TuningObjective(ComparedMetric.FAILURE_RATE, false)),
+                        costs.stream().flatMap(this::describeImprovement))
                 .flatMap(it -> it)
                 .findFirst();
     }
 
     /// Describes the first regression: a higher failure rate, or a worse objective.
-    Optional<String> price() {
+    Optional<String> firstRegression() {
         return Stream.concat(
-                        Stream.of(new TuningObjective(ComparedMetric.FAILING, false)),
+                        Stream.of(new TuningObjective(ComparedMetric.FAILURE_RATE, false)),
                         costs.stream())
-                .flatMap(cost -> less(new TuningObjective(cost.figure(), !cost.most())))
+                .flatMap(cost ->
+                        describeImprovement(new TuningObjective(cost.figure(), !cost.most())))
                 .findFirst();
     }
 
-    private Stream<String> isNew(ComparedMetric figure) {
-        return today.value(figure).isPresent()
+    private Stream<String> describeIfNewlyMeasured(ComparedMetric figure) {
+        return current.value(figure).isPresent()
                 ? Stream.empty()
                 : best.value(figure).stream()
                         .mapToObj(value ->
                                 "%s of %s (no value with the current settings)"
-                                        .formatted(figure, figure.written(value)));
+                                        .formatted(figure, figure.formatValue(value)));
     }
 
     /// Describes the significant improvement in an objective, if there is one.
-    private Stream<String> less(TuningObjective cost) {
+    private Stream<String> describeImprovement(TuningObjective cost) {
         return differences.stream()
-                .filter(difference -> difference.figure().equals(cost.figure()))
-                .filter(difference -> shown.contains(difference.figure()))
+                .filter(difference -> difference.metric().equals(cost.figure()))
+                .filter(difference -> significantMetrics.contains(difference.metric()))
                 .filter(difference ->
                         cost.most() ? difference.change() > 0 : difference.change() < 0)
-                .map(MetricChange::sentence);
+                .map(MetricChange::describe);
     }
 }

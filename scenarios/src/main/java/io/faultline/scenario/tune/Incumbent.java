@@ -20,20 +20,20 @@ import java.util.Optional;
 /// false failure so far cannot beat one that had none with all seeds. Otherwise pruning requires a
 /// significant difference between runs with the same seeds.
 ///
-/// @param settings the fully run candidate
-/// @param today the current settings
+/// @param candidate the fully run candidate
+/// @param current the current settings
 /// @param costs the objectives to optimise
 /// @param goals the constraints to meet
 record Incumbent(
-        TuningCandidate settings,
-        TuningCandidate today,
+        TuningCandidate candidate,
+        TuningCandidate current,
         List<TuningObjective> costs,
         List<TuningGoal> goals) {
 
     /// The significance level; strict, because many comparisons are made.
     private static final double SIGNIFICANCE_LEVEL = 0.01;
 
-    private static final int FEW = 3;
+    private static final int MIN_PAIRED_RUNS = 3;
 
     /// How another candidate's cost will compare with this one's after all seeds have run.
     private enum Outlook {
@@ -46,22 +46,23 @@ record Incumbent(
     }
 
     /// The sum of the failures and counted costs of each run, by seed.
-    Map<Long, Double> counted() {
-        var all = settings.bySeed(ComparedMetric.FAILING);
+    Map<Long, Double> countedCostsBySeed() {
+        var all = candidate.valuesBySeed(ComparedMetric.FAILURE_RATE);
         costs.stream()
-                .filter(cost -> !cost.most() && settings.isCounted(cost.figure()))
+                .filter(cost -> !cost.most() && candidate.isCounted(cost.figure()))
                 .forEach(cost ->
-                        settings.bySeed(cost.figure())
+                        candidate
+                                .valuesBySeed(cost.figure())
                                 .forEach((seed, count) -> all.merge(seed, count, Double::sum)));
         return all;
     }
 
     /// The reason why another candidate cannot be chosen; empty if it still can.
-    Optional<String> beats(TuningCandidate other) {
+    Optional<String> pruningReason(TuningCandidate other) {
         var failing =
-                ofCounts(
-                        settings.values(ComparedMetric.FAILING),
-                        other.values(ComparedMetric.FAILING));
+                compareCounts(
+                        candidate.values(ComparedMetric.FAILURE_RATE),
+                        other.values(ComparedMetric.FAILURE_RATE));
         if (failing == Outlook.MORE) {
             return reason("more runs fail than with ");
         }
@@ -82,18 +83,18 @@ record Incumbent(
     }
 
     private Optional<String> reason(String why) {
-        return Optional.of(why + settings.cell().words());
+        return Optional.of(why + candidate.cell().label());
     }
 
     private Outlook outlook(TuningObjective cost, TuningCandidate other) {
         var figure = cost.figure();
         if (!cost.most() && other.isCounted(figure)) {
-            var outlook = ofCounts(settings.values(figure), other.values(figure));
+            var outlook = compareCounts(candidate.values(figure), other.values(figure));
             if (outlook != Outlook.PERHAPS_LESS) {
                 return outlook;
             }
         }
-        var pairs = settings.pairs(other, figure);
+        var pairs = candidate.pairs(other, figure);
         var difference = new PairedDifference(figure, pairs[0], pairs[1]);
         double more = cost.most() ? -difference.change() : difference.change();
         if (!(more >= 0)) {
@@ -103,7 +104,7 @@ record Incumbent(
     }
 
     /// Compares counts: the other candidate's count so far is a lower bound of its final count.
-    private static Outlook ofCounts(double[] all, double[] soFar) {
+    private static Outlook compareCounts(double[] all, double[] soFar) {
         double sum = Arrays.stream(all).sum();
         double least = Arrays.stream(soFar).sum();
         return least > sum ? Outlook.MORE : least == sum ? Outlook.NO_LESS : Outlook.PERHAPS_LESS;
@@ -112,33 +113,36 @@ record Incumbent(
     /// Whether this candidate wins a tie on cost: it changes fewer settings, or equally many and is
     /// significantly closer to the goals.
     private boolean isPreferredTo(TuningCandidate other) {
-        long more = other.changed(today) - settings.changed(today);
+        long more = other.changedSettingCount(current) - candidate.changedSettingCount(current);
         return more > 0
                 || more == 0
                         && !goals.isEmpty()
-                        && goals.stream().allMatch(it -> isCloser(it, other));
+                        && goals.stream().allMatch(it -> isCloserToGoal(it, other));
     }
 
     /// Whether the prediction interval for one more run puts the other candidate further from a
     /// goal's bound.
-    private boolean isCloser(TuningGoal goal, TuningCandidate other) {
-        var margin = goal.margin();
-        var pairs = settings.pairs(other, margin.figure());
+    private boolean isCloserToGoal(TuningGoal goal, TuningCandidate other) {
+        var margin = goal.marginObjective();
+        var pairs = candidate.pairs(other, margin.figure());
         var differences = new PairedDifference(margin.figure(), pairs[0], pairs[1]);
         int count = differences.pairs();
-        if (count < FEW) {
+        if (count < MIN_PAIRED_RUNS) {
             return false;
         }
         double change = margin.most() ? -differences.change() : differences.change();
         double spread =
-                Math.sqrt(squares(pairs, differences.change()) / (count - 1) * (1 + 1.0 / count));
+                Math.sqrt(
+                        sumOfSquaredDeviations(pairs, differences.change())
+                                / (count - 1)
+                                * (1 + 1.0 / count));
         double reach =
                 new TDistribution(null, count - 1.0)
                         .inverseCumulativeProbability(1 - SIGNIFICANCE_LEVEL / 2);
         return change + reach * spread < 0;
     }
 
-    private static double squares(double[][] pairs, double mean) {
+    private static double sumOfSquaredDeviations(double[][] pairs, double mean) {
         double squares = 0;
         for (int i = 0; i < pairs[0].length; i++) {
             double off = pairs[1][i] - pairs[0][i] - mean;
@@ -148,9 +152,9 @@ record Incumbent(
     }
 
     /// The reason why one of several benchmarks would be chosen over a candidate, if any.
-    static Optional<String> beats(Collection<Incumbent> rivals, TuningCandidate other) {
+    static Optional<String> pruningReason(Collection<Incumbent> rivals, TuningCandidate other) {
         return rivals.stream()
-                .map(rival -> rival.beats(other))
+                .map(rival -> rival.pruningReason(other))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -16,22 +16,22 @@ import java.util.function.Function;
 /// longer than a run.
 final class LintGate {
 
-    private final Cell today;
+    private final Cell currentCell;
     private final Function<Cell, List<Contradiction>> lint;
-    private final Map<Integer, List<Contradiction>> found = new TreeMap<>();
+    private final Map<Integer, List<Contradiction>> contradictionsByCell = new TreeMap<>();
 
-    LintGate(Cell today, Function<Cell, List<Contradiction>> lint) {
-        this.today = today;
+    LintGate(Cell currentCell, Function<Cell, List<Contradiction>> lint) {
+        this.currentCell = currentCell;
         this.lint = lint;
     }
 
     List<Contradiction> contradictions(Cell cell) {
-        return found.computeIfAbsent(cell.number(), _ -> lint.apply(cell));
+        return contradictionsByCell.computeIfAbsent(cell.number(), _ -> lint.apply(cell));
     }
 
     /// The first contradiction that a cell's values cause or take part in.
     Optional<Contradiction> objection(Cell cell) {
-        var existing = contradictions(today);
+        var existing = contradictions(currentCell);
         return contradictions(cell).stream()
                 .filter(it -> existing.stream().noneMatch(other -> isSame(it, other)))
                 .findFirst();
@@ -39,7 +39,7 @@ final class LintGate {
 
     /// The objection to a cell, if it has been linted already.
     Optional<Contradiction> knownObjection(Cell cell) {
-        return found.containsKey(cell.number()) ? objection(cell) : Optional.empty();
+        return contradictionsByCell.containsKey(cell.number()) ? objection(cell) : Optional.empty();
     }
 
     private static boolean isSame(Contradiction one, Contradiction other) {

@@ -33,7 +33,8 @@ public final class MeasuredCells {
             ParameterSweep.Plan plan, Scenario current, List<ComparedMetric> figures) {
         var parts = figures.stream().map(figure -> Part.parse(figure.metric())).toList();
         for (var part : parts) {
-            var mismatch = MetricScope.mismatch(part.metric(), Judge.frame(current).ofPrograms());
+            var mismatch =
+                    MetricScope.mismatchMessage(part.metric(), Judge.frame(current).ofPrograms());
             if (mismatch.isPresent()) {
                 throw new IllegalArgumentException(mismatch.get());
             }
@@ -47,11 +48,11 @@ public final class MeasuredCells {
         if (missing.isEmpty()) {
             return plan;
         }
-        var cells = plan.cells().stream().map(cell -> measuring(missing, cell)).toList();
+        var cells = plan.cells().stream().map(cell -> withThresholds(missing, cell)).toList();
         return RecordCopier.in(plan, "cells", cells);
     }
 
-    private static ParameterSweep.Cell measuring(List<Part> parts, ParameterSweep.Cell cell) {
+    private static ParameterSweep.Cell withThresholds(List<Part> parts, ParameterSweep.Cell cell) {
         if (cell.isSkipped()) {
             return cell;
         }

@@ -18,24 +18,24 @@ import java.util.stream.Stream;
 /// broken by the costs in order, then by the fewest changes to the current settings, and then by
 /// the smallest margin to the goals, since events too rare for the seeds to show are rarer there.
 ///
-/// @param reached the candidates that meet all goals
+/// @param meetingGoals the candidates that meet all goals
 /// @param front the Pareto front of all candidates, over the costs and the margins to the goals
 /// @param chosen the best candidate; empty if none meets the goals
 record ParetoSelection(
-        List<TuningCandidate> reached,
+        List<TuningCandidate> meetingGoals,
         List<TuningCandidate> front,
         Optional<TuningCandidate> chosen) {
 
-    private static final int MOST_RIVALS = 8;
+    private static final int MAX_RIVALS = 8;
 
     private static final double NEGLIGIBLE = 0.01;
 
     static final ParetoSelection NONE = new ParetoSelection(List.of(), List.of(), Optional.empty());
 
     /// A candidate and its costs; lower is better.
-    private record Point(TuningCandidate trial, double... costs) {
+    private record Point(TuningCandidate candidate, double... costs) {
 
-        boolean beats(Point other) {
+        boolean dominates(Point other) {
             boolean isBetter = false;
             for (int i = 0; i < costs.length; i++) {
                 if (costs[i] > other.costs[i]) {
@@ -49,9 +49,9 @@ record ParetoSelection(
 
     /// The non-dominated candidates that meet the goals, the chosen one first.
     List<TuningCandidate> rivals() {
-        return Stream.concat(chosen.stream(), front.stream().filter(reached::contains))
+        return Stream.concat(chosen.stream(), front.stream().filter(meetingGoals::contains))
                 .distinct()
-                .limit(MOST_RIVALS)
+                .limit(MAX_RIVALS)
                 .toList();
     }
 
@@ -60,93 +60,96 @@ record ParetoSelection(
             List<TuningCandidate> trials,
             List<TuningGoal> goals,
             List<TuningObjective> costs) {
-        var margins = goals.stream().map(TuningGoal::margin).toList();
+        var margins = goals.stream().map(TuningGoal::marginObjective).toList();
         var all = new ArrayList<>(costs);
         all.addAll(margins);
         var reached =
                 trials.stream()
-                        .filter(trial -> goals.stream().allMatch(goal -> goal.isReached(trial)))
+                        .filter(trial -> goals.stream().allMatch(goal -> goal.isMetBy(trial)))
                         .toList();
         double least =
                 reached.stream()
-                        .mapToDouble(ParetoSelection::failing)
+                        .mapToDouble(ParetoSelection::bestCaseFailureRate)
                         .min()
                         .orElse(Double.MAX_VALUE);
-        var best = reached.stream().filter(trial -> failing(trial) == least).toList();
+        var best = reached.stream().filter(trial -> bestCaseFailureRate(trial) == least).toList();
         var knee = points(best, costs);
-        var distances = distances(unbeaten(knee), NEGLIGIBLE);
+        var distances = distances(nonDominated(knee), NEGLIGIBLE);
         double closest = distances.stream().mapToDouble(Distance::value).min().orElse(0);
         var knees =
-                first(
+                lexicographicMinima(
                         distances.stream()
                                 .filter(distance -> distance.value() == closest)
-                                .map(Distance::trial)
+                                .map(Distance::candidate)
                                 .toList(),
                         costs);
-        long fewest = knees.stream().mapToLong(trial -> trial.changed(today)).min().orElse(0);
-        var modest = knees.stream().filter(trial -> trial.changed(today) == fewest).toList();
+        long fewest =
+                knees.stream().mapToLong(trial -> trial.changedSettingCount(today)).min().orElse(0);
+        var modest =
+                knees.stream().filter(trial -> trial.changedSettingCount(today) == fewest).toList();
         var closeness =
                 margins.stream()
                         .map(cost -> new TuningObjective(cost.figure(), !cost.most()))
                         .toList();
         return new ParetoSelection(
                 reached,
-                unbeaten(points(trials, all)).stream()
+                nonDominated(points(trials, all)).stream()
                         .sorted(Comparator.comparingDouble(point -> point.costs()[all.size() - 1]))
-                        .map(Point::trial)
+                        .map(Point::candidate)
                         .toList(),
-                distances(unbeaten(points(modest, closeness)), 0).stream()
+                distances(nonDominated(points(modest, closeness)), 0).stream()
                         .min(Comparator.comparingDouble(Distance::value))
-                        .map(Distance::trial));
+                        .map(Distance::candidate));
     }
 
     /// The candidates whose costs are lexicographically smallest.
-    private static List<TuningCandidate> first(
+    private static List<TuningCandidate> lexicographicMinima(
             List<TuningCandidate> trials, List<TuningObjective> costs) {
         var left = trials;
         for (var cost : costs) {
             double least =
                     left.stream()
-                            .mapToDouble(trial -> cost.atBest(trial).orElseThrow())
+                            .mapToDouble(trial -> cost.bestCaseCost(trial).orElseThrow())
                             .min()
                             .orElse(0);
             left =
                     left.stream()
-                            .filter(trial -> cost.atBest(trial).orElseThrow() == least)
+                            .filter(trial -> cost.bestCaseCost(trial).orElseThrow() == least)
                             .toList();
         }
         return left;
     }
 
-    private static double failing(TuningCandidate trial) {
-        return trial.atBest(ComparedMetric.FAILING).orElse(0);
+    private static double bestCaseFailureRate(TuningCandidate trial) {
+        return trial.bestCaseValue(ComparedMetric.FAILURE_RATE).orElse(0);
     }
 
     /// The candidates that have a value for every cost.
     private static List<Point> points(List<TuningCandidate> trials, List<TuningObjective> costs) {
         return trials.stream()
-                .filter(trial -> costs.stream().allMatch(cost -> cost.atBest(trial).isPresent()))
+                .filter(trial ->
+                        costs.stream().allMatch(cost -> cost.bestCaseCost(trial).isPresent()))
                 .map(trial ->
                         new Point(
                                 trial,
                                 costs.stream()
-                                        .mapToDouble(cost -> cost.atBest(trial).getAsDouble())
+                                        .mapToDouble(cost -> cost.bestCaseCost(trial).getAsDouble())
                                         .toArray()))
                 .toList();
     }
 
-    private static List<Point> unbeaten(List<Point> points) {
+    private static List<Point> nonDominated(List<Point> points) {
         var front = new ArrayList<Point>();
         for (var point : points) {
-            if (front.stream().noneMatch(other -> other.beats(point))) {
-                front.removeIf(point::beats);
+            if (front.stream().noneMatch(other -> other.dominates(point))) {
+                front.removeIf(point::dominates);
                 front.add(point);
             }
         }
         return front;
     }
 
-    private record Distance(TuningCandidate trial, double value) {}
+    private record Distance(TuningCandidate candidate, double value) {}
 
     /// Each candidate's squared, normalised distance from the minimum of all costs.
     ///
@@ -171,7 +174,7 @@ record ParetoSelection(
                                         : (point.costs()[i] - ranges.get(i).getMin()) / range;
                         squares += share * share;
                     }
-                    return new Distance(point.trial(), squares);
+                    return new Distance(point.candidate(), squares);
                 })
                 .toList();
     }

@@ -26,19 +26,19 @@ import java.util.stream.Stream;
 /// swaps the two runs of a seed (Fisher 1935, Pitman 1937), and the confidence interval from a
 /// bootstrap over the pairs (Efron 1979).
 record PooledComparison(
-        ComparedMetric figure,
+        ComparedMetric metric,
         int pairs,
-        double from,
-        double to,
+        double baseValue,
+        double newValue,
         double pValue,
         Optional<Confidence> interval)
         implements MetricChange {
 
-    private static final int DRAWS = 1000;
-    private static final double MISSED = 0.05;
+    private static final int RESAMPLES = 1000;
+    private static final double SIGNIFICANCE_LEVEL = 0.05;
 
     /// With fewer samples beyond a percentile, the bootstrap gives no reliable interval.
-    private static final int FEW = 10;
+    private static final int MIN_TAIL_SAMPLES = 10;
 
     /// The two runs with one seed.
     private record Pair(Measurement before, Measurement after) {
@@ -66,7 +66,7 @@ record PooledComparison(
         var random = new RandomStreams(0).stream(figure.name());
         double large = Math.abs(to - from);
         long asLarge =
-                changes(figure, () -> swapped(pairs, random))
+                resampledChanges(figure, () -> swapped(pairs, random))
                         .filter(change -> Math.abs(change) >= large)
                         .count();
         return new PooledComparison(
@@ -74,9 +74,14 @@ record PooledComparison(
                 pairs.size(),
                 from,
                 to,
-                (1.0 + asLarge) / (1 + DRAWS),
-                from != to && isBetweenMany(figure, before) && isBetweenMany(figure, after)
-                        ? Optional.of(interval(changes(figure, () -> drawn(pairs, random))))
+                (1.0 + asLarge) / (1 + RESAMPLES),
+                from != to
+                                && hasEnoughTailSamples(figure, before)
+                                && hasEnoughTailSamples(figure, after)
+                        ? Optional.of(
+                                interval(
+                                        resampledChanges(
+                                                figure, () -> bootstrapSample(pairs, random))))
                         : Optional.empty());
     }
 
@@ -89,9 +94,10 @@ record PooledComparison(
                         .orElse(Double.NaN);
     }
 
-    private static DoubleStream changes(ComparedMetric figure, Supplier<List<Pair>> pairs) {
+    private static DoubleStream resampledChanges(
+            ComparedMetric figure, Supplier<List<Pair>> pairs) {
         return Stream.generate(pairs)
-                .limit(DRAWS)
+                .limit(RESAMPLES)
                 .mapToDouble(drawn ->
                         value(figure, drawn.stream().map(Pair::after))
                                 - value(figure, drawn.stream().map(Pair::before)));
@@ -101,17 +107,18 @@ record PooledComparison(
         return pairs.stream().map(it -> random.nextInt(2) == 0 ? it : it.swapped()).toList();
     }
 
-    private static List<Pair> drawn(List<Pair> pairs, RandomStream random) {
+    private static List<Pair> bootstrapSample(List<Pair> pairs, RandomStream random) {
         return pairs.stream().map(_ -> pairs.get(random.nextInt(pairs.size()))).toList();
     }
 
     private static Confidence interval(DoubleStream changes) {
         double[] sorted = changes.filter(change -> !Double.isNaN(change)).sorted().toArray();
-        int beyond = (int) (sorted.length * MISSED / 2);
+        int beyond = (int) (sorted.length * SIGNIFICANCE_LEVEL / 2);
         return new Confidence(sorted[beyond], sorted[sorted.length - 1 - beyond]);
     }
 
-    private static boolean isBetweenMany(ComparedMetric figure, List<? extends Measurement> runs) {
+    private static boolean hasEnoughTailSamples(
+            ComparedMetric figure, List<? extends Measurement> runs) {
         double share =
                 switch (figure.statistic().orElse(Statistic.Plain.VALUE)) {
                     case Percentile(double percent) -> Math.min(percent, 100 - percent) / 100;
@@ -119,10 +126,10 @@ record PooledComparison(
                     default -> 1;
                 };
         return runs.stream().noneMatch(Most.class::isInstance)
-                && (share == 1 || share * samples(runs) >= FEW);
+                && (share == 1 || share * sampleCount(runs) >= MIN_TAIL_SAMPLES);
     }
 
-    private static long samples(List<? extends Measurement> runs) {
+    private static long sampleCount(List<? extends Measurement> runs) {
         return runs.stream()
                 .filter(Samples.class::isInstance)
                 .mapToLong(run -> ((Samples) run).count())
@@ -131,7 +138,7 @@ record PooledComparison(
 
     /// Whether the pooled values are equal.
     @Override
-    public boolean isNone() {
-        return from == to;
+    public boolean isUnchanged() {
+        return baseValue == newValue;
     }
 }

@@ -34,24 +34,25 @@ public final class ScenarioTextEditor {
     /// @param values by parameter name or setting path
     /// @param scenario the intended result, with all defaults spelled out
     /// @return empty if a value cannot be replaced in place, or if the file depends on other files
-    public static Optional<String> of(Source written, Map<String, String> values, String scenario) {
+    public static Optional<String> withValues(
+            Source written, Map<String, String> values, String scenario) {
         var places = new HashMap<String, Scalar>(); // never iterated
         if (!(YamlReader.read(written.name(), written.text(), new Problems()).orElse(null)
                 instanceof Mapping tree)) {
             return Optional.empty();
         }
-        collect(tree, "", places);
+        collectScalars(tree, "", places);
         var found = new ArrayList<Map.Entry<Scalar, String>>();
         var added = new ArrayList<String>();
         for (var value : values.entrySet()) {
-            var name = ScenarioParser.FORMER_KEYS.current(value.getKey());
+            var name = ScenarioParser.FORMER_KEYS.currentPath(value.getKey());
             var path = ScenarioParser.OVERRIDES.path(tree, name).map(it -> it.replace("\"", ""));
             var scalar = places.getOrDefault("params." + name, places.get(path.orElse(name)));
             if (scalar != null) {
                 found.add(Map.entry(scalar, value.getValue()));
             } else if (path.isPresent()) {
                 added.add(
-                        ScenarioParser.OVERRIDES.setting(tree, name).orElseThrow()
+                        ScenarioParser.OVERRIDES.resolveSetting(tree, name).orElseThrow()
                                 + ": "
                                 + value.getValue());
             } else {
@@ -65,14 +66,14 @@ public final class ScenarioTextEditor {
         var edits =
                 added.isEmpty()
                         ? Stream.of(found)
-                        : presets(places, added)
+                        : presetInsertions(places, added)
                                 .map(preset -> {
                                     var all = new ArrayList<>(found);
                                     all.add(preset);
                                     return all;
                                 });
-        return edits.flatMap(edit -> replaced(written.text(), edit).stream())
-                .filter(text -> means(text, scenario))
+        return edits.flatMap(edit -> applyReplacements(written.text(), edit).stream())
+                .filter(text -> parsesTo(text, scenario))
                 .findFirst();
     }
 
@@ -98,38 +99,39 @@ public final class ScenarioTextEditor {
     }
 
     /// Replacements for the preset's name that add entries after it, in flow and in block style.
-    private static Stream<Map.Entry<Scalar, String>> presets(
+    private static Stream<Map.Entry<Scalar, String>> presetInsertions(
             Map<String, Scalar> places, List<String> added) {
         var flow = ", " + String.join(", ", added);
-        var alone = places.get(PresetOverrides.AT);
+        var alone = places.get(PresetOverrides.PRESET_PATH);
         if (alone != null) {
             return Stream.of(Map.entry(alone, "{ kind: " + alone.text() + flow + " }"));
         }
-        var kind = places.get(PresetOverrides.AT + ".kind");
+        var kind = places.get(PresetOverrides.PRESET_PATH + ".kind");
         var line = "\n" + " ".repeat(Math.max(0, kind.place().source().indexOf("kind")));
         return Stream.of(flow, line + String.join(line, added))
                 .map(entries -> Map.entry(kind, kind.text() + entries));
     }
 
-    private static void collect(Yaml node, String path, Map<String, Scalar> places) {
+    private static void collectScalars(Yaml node, String path, Map<String, Scalar> places) {
         switch (node) {
-            case Scalar scalar -> places.put(ScenarioParser.FORMER_KEYS.current(path), scalar);
+            case Scalar scalar -> places.put(ScenarioParser.FORMER_KEYS.currentPath(path), scalar);
             case Mapping(_, var entries) ->
                     entries.forEach(entry ->
-                            collect(
+                            collectScalars(
                                     entry.value(),
                                     path.isEmpty() ? entry.name() : path + "." + entry.name(),
                                     places));
             case Sequence(_, var items) -> {
                 for (int i = 0; i < items.size(); i++) {
-                    collect(items.get(i), path + "[" + i + "]", places);
+                    collectScalars(items.get(i), path + "[" + i + "]", places);
                 }
             }
         }
     }
 
     /// Applies the replacements from right to left, so that the remaining columns stay valid.
-    private static Optional<String> replaced(String text, List<Map.Entry<Scalar, String>> values) {
+    private static Optional<String> applyReplacements(
+            String text, List<Map.Entry<Scalar, String>> values) {
         var lines = new ArrayList<>(List.of(text.split("\n", -1)));
         values.sort(
                 Comparator.comparing(
@@ -149,7 +151,7 @@ public final class ScenarioTextEditor {
         return Optional.of(String.join("\n", lines));
     }
 
-    private static boolean means(String text, String scenario) {
+    private static boolean parsesTo(String text, String scenario) {
         try {
             var read =
                     new ScenarioParser(Judge.VOCABULARY)

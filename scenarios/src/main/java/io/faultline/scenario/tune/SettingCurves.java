@@ -13,23 +13,23 @@ import java.util.List;
 record SettingCurves(TuningReport report, Tuner tuning) {
 
     /// Whether a single setting of programs was measured at several values.
-    boolean areDrawn() {
+    boolean hasCurves() {
         return tuning.plan().ofPrograms()
-                && tuning.today().cell().values().size() == 1
-                && report.byValue().size() > 1;
+                && tuning.current().cell().values().size() == 1
+                && report.measuredCandidates().size() > 1;
     }
 
     void write(Html html) {
-        var setting = tuning.today().cell().values().firstEntry().getKey();
-        CampaignHtml.section("Trade-offs", html);
+        var setting = tuning.current().cell().values().firstEntry().getKey();
+        CampaignHtml.writeSectionHeading("Trade-offs", html);
         html.raw("<div class=\"grid pair\">\n");
-        report.judged().forEach(figure -> curve(figure, setting, html));
+        report.decidingMetrics().forEach(figure -> writeCurve(figure, setting, html));
         html.raw("</div>\n");
     }
 
-    private void curve(ComparedMetric figure, String setting, Html html) {
+    private void writeCurve(ComparedMetric figure, String setting, Html html) {
         var points = new ArrayList<SettingCurve.Point>();
-        for (var trial : report.byValue()) {
+        for (var trial : report.measuredCandidates()) {
             var label = trial.cell().values().get(setting);
             trial.value(figure)
                     .ifPresent(value ->
@@ -39,7 +39,7 @@ record SettingCurves(TuningReport report, Tuner tuning) {
             return;
         }
         List<TuningGoal> goals =
-                tuning.plan().goals().stream().filter(it -> it.figure().equals(figure)).toList();
+                tuning.plan().goals().stream().filter(it -> it.metric().equals(figure)).toList();
         var bound = goals.stream().mapToDouble(goal -> goal.threshold().bound()).findFirst();
         var title = figure.name() + " by " + setting;
         html.raw("<figure class=\"card\"><figcaption>");
@@ -47,11 +47,11 @@ record SettingCurves(TuningReport report, Tuner tuning) {
         html.element(
                 "p",
                 (goals.isEmpty() ? "" : "Goal: " + goals.getFirst().threshold().text() + ". ")
-                        + (tuning.today().isCounted(figure)
+                        + (tuning.current().isCounted(figure)
                                 ? "Mean per run."
                                 : "All runs of a value are pooled."));
         html.raw("</figcaption>");
-        html.raw(new SettingCurve(title, TuningReport.scale(figure), points, bound).svg());
+        html.raw(new SettingCurve(title, TuningReport.valueUnit(figure), points, bound).svg());
         html.raw("</figure>\n");
     }
 }

@@ -47,16 +47,16 @@ public record TimeoutCandidates(
         String path, long current, long unit, AttemptHistogram latencies, int seeds) {
 
     private static final List<Double> PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 100.0);
-    private static final int MOST = 8;
-    private static final int WIDEST_GAP = 5;
+    private static final int MAX_CANDIDATES = 8;
+    private static final int MAX_GAP_RATIO = 5;
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
     /// A plain number from this on is taken as milliseconds, and a smaller one as seconds.
-    private static final int LEAST_MILLISECONDS = 100;
+    private static final int MILLISECONDS_THRESHOLD = 100;
 
     /// The 99th percentile needs ten samples beyond it.
-    private static final int ENOUGH_ATTEMPTS = 1000;
+    private static final int MIN_ATTEMPTS = 1000;
 
     /// Runs a scenario with its current settings.
     ///
@@ -71,7 +71,7 @@ public record TimeoutCandidates(
         var value = Axis.settings(scenario).getOrDefault(path, "");
         long unit = unitOf(path, value);
         long current = nanos(value, unit);
-        var owners = changed(scenario, with.apply(Map.of(path, text(2 * current, unit))));
+        var owners = changedPrograms(scenario, with.apply(Map.of(path, text(2 * current, unit))));
         var text = ScenarioWriter.write(scenario);
         var traffic = new ConcurrentSkipListMap<Long, List<DependencyTraffic>>();
         engine.run(
@@ -101,7 +101,7 @@ public record TimeoutCandidates(
         var magnitude = Axis.magnitude(value);
         if (magnitude.orElse(0) > 0
                 && value.chars().allMatch(it -> Character.isDigit(it) || it == '.')) {
-            return magnitude.getAsDouble() >= LEAST_MILLISECONDS ? MILLISECOND : SECOND;
+            return magnitude.getAsDouble() >= MILLISECONDS_THRESHOLD ? MILLISECOND : SECOND;
         }
         try {
             Require.positive(path, Durations.parse(value));
@@ -134,7 +134,7 @@ public record TimeoutCandidates(
     }
 
     /// The programs and clients whose settings differ.
-    private static Set<String> changed(Scenario one, Scenario other) {
+    private static Set<String> changedPrograms(Scenario one, Scenario other) {
         var before = settingsByName(one);
         var after = settingsByName(other);
         return before.keySet().stream()
@@ -145,7 +145,7 @@ public record TimeoutCandidates(
     private static Map<String, Record> settingsByName(Scenario scenario) {
         var settings = new HashMap<String, Record>();
         if (scenario.system() instanceof Programs all) {
-            all.programs().keySet().forEach(it -> settings.put(it, all.whole(it)));
+            all.programs().keySet().forEach(it -> settings.put(it, all.resolvedSettings(it)));
         }
         scenario.clients().ifPresent(it -> settings.putAll(it.clients()));
         return settings;
@@ -184,13 +184,17 @@ public record TimeoutCandidates(
             values.add(roundedUp(2 * current)); // Their latencies are unknown.
         }
         for (long value = values.first(); value < values.last(); value = values.higher(value)) {
-            if (values.higher(value) > WIDEST_GAP * value) {
+            if (values.higher(value) > MAX_GAP_RATIO * value) {
                 values.add(roundedUp(5 * value / 2));
             }
         }
         values.remove(current);
         var kept =
-                values.reversed().stream().limit(MOST).sorted().map(it -> text(it, unit)).toList();
+                values.reversed().stream()
+                        .limit(MAX_CANDIDATES)
+                        .sorted()
+                        .map(it -> text(it, unit))
+                        .toList();
         return new Axis(path, kept, Optional.empty());
     }
 
@@ -218,15 +222,15 @@ public record TimeoutCandidates(
                                 latencies.title(),
                                 latencies.summary()));
         long count = latencies.answered().count();
-        if (count < ENOUGH_ATTEMPTS) {
+        if (count < MIN_ATTEMPTS) {
             lines.add(
                     "a 99th percentile needs %s attempts, which takes about %s; use --repeat %3$s"
                             .formatted(
-                                    Quantity.count(ENOUGH_ATTEMPTS),
+                                    Quantity.count(MIN_ATTEMPTS),
                                     Quantity.count(
-                                            Math.ceilDiv((long) ENOUGH_ATTEMPTS * seeds, count),
+                                            Math.ceilDiv((long) MIN_ATTEMPTS * seeds, count),
                                             "seed"),
-                                    Math.ceilDiv((long) ENOUGH_ATTEMPTS * seeds, count)));
+                                    Math.ceilDiv((long) MIN_ATTEMPTS * seeds, count)));
         }
         return lines;
     }

@@ -35,27 +35,27 @@ import java.util.stream.StreamSupport;
 public final class Tuner implements Planner {
 
     /// The fractions of the seeds after which candidates are pruned.
-    private static final List<Double> STAGES = List.of(0.1, 0.2, 0.4, 0.7, 1.0);
+    private static final List<Double> STAGE_FRACTIONS = List.of(0.1, 0.2, 0.4, 0.7, 1.0);
 
     /// The minimum number of runs, since one run gives no estimate of the variance.
-    private static final int FEWEST = 2;
+    private static final int MIN_RUNS = 2;
 
     /// The most candidates that run with all seeds in one stage.
-    private static final int MEASURES = 4;
+    private static final int MAX_INCUMBENTS_PER_STAGE = 4;
 
     /// After this many rejections in a row, all candidates are linted at once.
-    private static final int LINTED_SINGLY = 4;
+    private static final int BULK_LINT_THRESHOLD = 4;
 
     private final Plan plan;
     private final LintGate gate;
-    private final List<TuningCandidate> trials;
+    private final List<TuningCandidate> candidates;
     private List<Long> seeds;
     private int stage;
-    private int measures; // of this stage
+    private int incumbentsThisStage; // of this stage
     private ParetoSelection choice = ParetoSelection.NONE;
-    private SensitivityTable influences = new SensitivityTable(new LinkedHashMap<>());
-    private List<TuningCandidate> fresh = List.of();
-    private Optional<Fault> fault = Optional.empty();
+    private SensitivityTable sensitivities = new SensitivityTable(new LinkedHashMap<>());
+    private List<TuningCandidate> holdoutCandidates = List.of();
+    private Optional<Fault> firstBrokenRun = Optional.empty();
 
     /// The candidates and objectives of a tuning.
     ///
@@ -81,9 +81,9 @@ public final class Tuner implements Planner {
         }
 
         /// All statistics by which candidates are compared, those of the goals first.
-        public List<ComparedMetric> figures() {
+        public List<ComparedMetric> comparedMetrics() {
             return Stream.concat(
-                            goals.stream().map(TuningGoal::figure),
+                            goals.stream().map(TuningGoal::metric),
                             costs.stream().map(TuningObjective::figure))
                     .distinct()
                     .toList();
@@ -100,47 +100,52 @@ public final class Tuner implements Planner {
         this.gate = new LintGate(plan.cells().cells().getFirst(), lint);
         this.plan = plan;
         int all = (int) plan.cells().seeds().count();
-        this.trials = plan.cells().cells().stream().map(cell -> trial(cell, all)).toList();
+        this.candidates =
+                plan.cells().cells().stream().map(cell -> createCandidate(cell, all)).toList();
         this.seeds = StreamSupport.stream(plan.cells().seeds().spliterator(), false).toList();
     }
 
-    private TuningCandidate trial(ParameterSweep.Cell cell, int runs) {
-        var metrics = plan.figures().stream().map(ComparedMetric::metric).distinct().toList();
+    private TuningCandidate createCandidate(ParameterSweep.Cell cell, int runs) {
+        var metrics =
+                plan.comparedMetrics().stream().map(ComparedMetric::metric).distinct().toList();
         var trial = new TuningCandidate(cell, metrics, runs);
         if (cell.isSkipped()) {
-            trial.giveUp("it cannot run: " + cell.skipped());
+            trial.prune("it cannot run: " + cell.skipped());
         }
         return trial;
     }
 
     @Override
-    public Iterable<Task> next() {
-        if (!fresh.isEmpty()) {
+    public Iterable<Task> nextRound() {
+        if (!holdoutCandidates.isEmpty()) {
             return List.of();
         }
-        if (stage == 1 && measures == 0) {
-            influences = influence();
+        if (stage == 1 && incumbentsThisStage == 0) {
+            sensitivities = computeSensitivities();
         }
         var best = stage > 0 ? best() : List.<TuningCandidate>of();
         if (!best.isEmpty()) {
             return tasks(best, seeds.size());
         }
-        while (stage < STAGES.size()) {
-            int part = (int) Math.ceil(STAGES.get(stage++) * seeds.size());
-            int until = Math.min(Math.max(FEWEST, part), seeds.size());
-            var behind = unfinished(worth(), until);
-            measures = 0;
+        while (stage < STAGE_FRACTIONS.size()) {
+            int part = (int) Math.ceil(STAGE_FRACTIONS.get(stage++) * seeds.size());
+            int until = Math.min(Math.max(MIN_RUNS, part), seeds.size());
+            var behind = unfinished(unprunedCandidates(), until);
+            incumbentsThisStage = 0;
             if (!behind.isEmpty()) {
                 return tasks(behind, until);
             }
         }
         choose();
-        if (choice.chosen().isEmpty() || chosen() == today()) {
+        if (choice.chosen().isEmpty() || chosen() == current()) {
             return List.of();
         }
         int confirming = (int) plan.confirming().count();
-        fresh = Stream.of(today(), chosen()).map(trial -> trial(trial.cell(), confirming)).toList();
-        return tasks(fresh, plan.confirming());
+        holdoutCandidates =
+                Stream.of(current(), chosen())
+                        .map(trial -> createCandidate(trial.cell(), confirming))
+                        .toList();
+        return tasks(holdoutCandidates, plan.confirming());
     }
 
     /// Prunes candidates and selects the best of the others.
@@ -148,16 +153,16 @@ public final class Tuner implements Planner {
     /// @return the best candidate if it should now run with all seeds; otherwise empty
     private List<TuningCandidate> best() {
         if (!plan.thorough()) {
-            giveUp();
+            pruneCandidates();
         }
         choose();
-        return plan.thorough() || measures++ == MEASURES
+        return plan.thorough() || incumbentsThisStage++ == MAX_INCUMBENTS_PER_STAGE
                 ? List.of()
                 : unfinished(choice.chosen().stream().toList(), seeds.size());
     }
 
     private void choose() {
-        choice = choice(worth());
+        choice = choice(unprunedCandidates());
     }
 
     /// Chooses among the trials that pass lint.
@@ -167,8 +172,8 @@ public final class Tuner implements Planner {
                     among.stream()
                             .filter(trial -> gate.knownObjection(trial.cell()).isEmpty())
                             .toList();
-            var next = ParetoSelection.of(today(), left, plan.goals(), plan.costs());
-            var candidates = round < LINTED_SINGLY ? next.rivals() : next.reached();
+            var next = ParetoSelection.of(current(), left, plan.goals(), plan.costs());
+            var candidates = round < BULK_LINT_THRESHOLD ? next.rivals() : next.meetingGoals();
             if (candidates.stream()
                     .flatMap(it -> gate.objection(it.cell()).stream())
                     .toList()
@@ -191,7 +196,8 @@ public final class Tuner implements Planner {
     private Iterable<Task> tasks(List<TuningCandidate> those, int until) {
         return those.stream()
                 .flatMap(trial ->
-                        plan.cells().tasks(trial.cell(), Seeds.of(trial.left(seeds, until))))
+                        plan.cells()
+                                .tasks(trial.cell(), Seeds.of(trial.remainingSeeds(seeds, until))))
                 .toList();
     }
 
@@ -199,26 +205,29 @@ public final class Tuner implements Planner {
         return those.stream().filter(trial -> trial.runs() < until).toList();
     }
 
-    private List<TuningCandidate> worth() {
-        return trials.stream().filter(trial -> !trial.isGivenUp()).toList();
+    private List<TuningCandidate> unprunedCandidates() {
+        return candidates.stream().filter(trial -> !trial.isPruned()).toList();
     }
 
     /// Prunes the candidates that further seeds are unlikely to make the winner.
-    private void giveUp() {
-        var finished = worth().stream().filter(trial -> trial.runs() == seeds.size()).toList();
+    private void pruneCandidates() {
+        var finished =
+                unprunedCandidates().stream()
+                        .filter(trial -> trial.runs() == seeds.size())
+                        .toList();
         var rivals =
                 choice(finished).rivals().stream()
-                        .map(trial -> new Incumbent(trial, today(), plan.costs(), plan.goals()))
+                        .map(trial -> new Incumbent(trial, current(), plan.costs(), plan.goals()))
                         .toList();
         seeds = hardestFirst(rivals);
-        for (var trial : unfinished(worth(), seeds.size())) {
-            if (trial != today()) {
+        for (var trial : unfinished(unprunedCandidates(), seeds.size())) {
+            if (trial != current()) {
                 plan.goals().stream()
                         .filter(goal -> goal.isHopeless(trial, seeds.size()))
                         .findFirst()
                         .map(goal -> "it misses " + goal)
-                        .or(() -> Incumbent.beats(rivals, trial))
-                        .ifPresent(trial::giveUp);
+                        .or(() -> Incumbent.pruningReason(rivals, trial))
+                        .ifPresent(trial::prune);
             }
         }
     }
@@ -228,7 +237,8 @@ public final class Tuner implements Planner {
     private List<Long> hardestFirst(List<Incumbent> rivals) {
         var mistakes = new HashMap<Long, Double>();
         for (var rival : rivals) {
-            rival.counted().forEach((seed, count) -> mistakes.merge(seed, count, Double::sum));
+            rival.countedCostsBySeed()
+                    .forEach((seed, count) -> mistakes.merge(seed, count, Double::sum));
         }
         return seeds.stream()
                 .sorted()
@@ -238,11 +248,11 @@ public final class Tuner implements Planner {
 
     /// The sensitivity analysis. Computed after the first stage, when all cells have the same
     /// seeds.
-    private SensitivityTable influence() {
-        var tried = trials.stream().filter(trial -> trial.runs() > 0).toList();
+    private SensitivityTable computeSensitivities() {
+        var tried = candidates.stream().filter(trial -> trial.runs() > 0).toList();
         var values = tried.stream().map(trial -> trial.cell().values()).toList();
         var numbers = new LinkedHashMap<String, Sensitivity>();
-        for (var figure : plan.figures()) {
+        for (var figure : plan.comparedMetrics()) {
             double[] found =
                     tried.stream()
                             .mapToDouble(trial -> trial.value(figure).orElse(Double.NaN))
@@ -253,19 +263,19 @@ public final class Tuner implements Planner {
     }
 
     @Override
-    public Optional<Ending> learn(Supplier<RunRecord> run) {
+    public Optional<Ending> onResult(Supplier<RunRecord> run) {
         var record = run.get();
         var trial =
-                fresh.isEmpty()
-                        ? trials.get(record.cell())
-                        : fresh.get(record.cell() == today().cell().number() ? 0 : 1);
+                holdoutCandidates.isEmpty()
+                        ? candidates.get(record.cell())
+                        : holdoutCandidates.get(record.cell() == current().cell().number() ? 0 : 1);
         trial.add(record.seed(), record.exitCode(), record.measurements());
-        if (plan.ofPrograms() && !trial.isGivenUp()) {
-            defect(record).ifPresent(trial::disqualify);
+        if (plan.ofPrograms() && !trial.isPruned()) {
+            whyRunIsInvalid(record).ifPresent(trial::disqualify);
         }
-        if (fault.isEmpty() && record.isFault()) {
+        if (firstBrokenRun.isEmpty() && record.isFault()) {
             var cell = plan.cells().cells().get(record.cell());
-            fault =
+            firstBrokenRun =
                     Optional.of(
                             new Fault(
                                     record.exitCode(),
@@ -277,7 +287,7 @@ public final class Tuner implements Planner {
 
     /// Why a run of programs is no evidence about its settings. Its counts are zero, which would
     /// otherwise look ideal.
-    private Optional<String> defect(RunRecord record) {
+    private Optional<String> whyRunIsInvalid(RunRecord record) {
         for (var check : List.of(CheckKind.SUPPORTED_FEATURES, CheckKind.STARTUP)) {
             var finding = record.findings().get(check.id().name());
             if (finding != null) {
@@ -285,9 +295,9 @@ public final class Tuner implements Planner {
             }
         }
         boolean needsCalls =
-                plan.figures().stream()
+                plan.comparedMetrics().stream()
                         .map(figure -> Part.parse(figure.metric()).metric())
-                        .anyMatch(ProgramMetrics.ofCalls()::contains);
+                        .anyMatch(ProgramMetrics.callMetrics()::contains);
         var latency = record.measurements().get(ProgramMetrics.CLIENT_LATENCY.key());
         return needsCalls && !record.isFault() && (latency == null || latency.isEmpty())
                 ? Optional.of(
@@ -301,12 +311,12 @@ public final class Tuner implements Planner {
     }
 
     /// All candidates, the current settings first.
-    List<TuningCandidate> trials() {
-        return trials;
+    List<TuningCandidate> candidates() {
+        return candidates;
     }
 
-    TuningCandidate today() {
-        return trials.getFirst();
+    TuningCandidate current() {
+        return candidates.getFirst();
     }
 
     private TuningCandidate chosen() {
@@ -318,18 +328,18 @@ public final class Tuner implements Planner {
     }
 
     /// The sensitivity of the metrics to each setting, from the first stage.
-    SensitivityTable influences() {
-        return influences;
+    SensitivityTable sensitivities() {
+        return sensitivities;
     }
 
     /// The runs of the current and the best settings with the held-out seeds; empty if no candidate
     /// was chosen over the current settings.
-    List<TuningCandidate> fresh() {
-        return fresh;
+    List<TuningCandidate> holdoutCandidates() {
+        return holdoutCandidates;
     }
 
     /// The first run that broke down or was nondeterministic, if any.
-    public Optional<Fault> fault() {
-        return fault;
+    public Optional<Fault> firstBrokenRun() {
+        return firstBrokenRun;
     }
 }

@@ -25,26 +25,26 @@ import java.util.stream.StreamSupport;
 /// whether and why the candidate was pruned.
 final class TuningCandidate {
 
-    private static final int OPEN = 2;
+    private static final int INCONCLUSIVE_EXIT_CODE = 2;
 
     private final Cell cell;
     private final List<String> metrics;
-    private final int planned;
+    private final int plannedRuns;
     private final SortedMap<Long, Run> runs = new TreeMap<>();
-    private String givenUp = "";
+    private String pruningReason = "";
     private boolean isDisqualified;
 
     /// The retained data of one run.
     ///
-    /// @param found indexed like the metric names; null where a metric was not measured
-    private record Run(int exitCode, Measurement... found) {}
+    /// @param measurements indexed like the metric names; null where a metric was not measured
+    private record Run(int exitCode, Measurement... measurements) {}
 
     /// @param metrics the names of the metrics to retain
-    /// @param planned the total number of planned runs
-    TuningCandidate(Cell cell, List<String> metrics, int planned) {
+    /// @param plannedRuns the total number of planned runs
+    TuningCandidate(Cell cell, List<String> metrics, int plannedRuns) {
         this.cell = cell;
         this.metrics = metrics;
-        this.planned = planned;
+        this.plannedRuns = plannedRuns;
     }
 
     Cell cell() {
@@ -64,7 +64,7 @@ final class TuningCandidate {
     /// The next seeds that this candidate has not run yet.
     ///
     /// @param until the number of runs to reach
-    List<Long> left(List<Long> seeds, int until) {
+    List<Long> remainingSeeds(List<Long> seeds, int until) {
         return seeds.stream()
                 .filter(seed -> !runs.containsKey(seed))
                 .limit(until - (long) runs.size())
@@ -72,31 +72,31 @@ final class TuningCandidate {
     }
 
     /// A statistic of each run that has it, by seed.
-    Map<Long, Double> bySeed(ComparedMetric figure) {
+    Map<Long, Double> valuesBySeed(ComparedMetric figure) {
         var values = new HashMap<Long, Double>();
         runs.forEach((seed, run) -> value(run, figure).ifPresent(it -> values.put(seed, it)));
         return values;
     }
 
     /// The number of settings that differ from the current ones.
-    long changed(TuningCandidate today) {
+    long changedSettingCount(TuningCandidate today) {
         return cell.values().entrySet().stream()
                 .filter(it -> !it.getValue().equals(today.cell.values().get(it.getKey())))
                 .count();
     }
 
     /// Why this candidate was pruned; empty while it is still being run.
-    String givenUp() {
-        return givenUp;
+    String pruningReason() {
+        return pruningReason;
     }
 
-    void giveUp(String why) {
-        givenUp = why;
+    void prune(String why) {
+        pruningReason = why;
     }
 
     /// Prunes a candidate whose runs measured nothing meaningful.
     void disqualify(String why) {
-        giveUp(why);
+        prune(why);
         isDisqualified = true;
     }
 
@@ -104,16 +104,16 @@ final class TuningCandidate {
         return isDisqualified;
     }
 
-    boolean isGivenUp() {
-        return !givenUp.isEmpty();
+    boolean isPruned() {
+        return !pruningReason.isEmpty();
     }
 
     /// A metric's measurements pooled over all runs, if it was measured.
-    Optional<Measurement> all(ComparedMetric figure) {
+    Optional<Measurement> pooledMeasurement(ComparedMetric figure) {
         int metric = metrics.indexOf(figure.metric());
         var parts =
                 runs.values().stream()
-                        .map(run -> run.found()[metric])
+                        .map(run -> run.measurements()[metric])
                         .filter(Objects::nonNull)
                         .toList();
         return parts.isEmpty() ? Optional.empty() : Optional.of(Measurement.merge(parts));
@@ -122,10 +122,10 @@ final class TuningCandidate {
     /// A statistic over all runs: the mean per run for counts and sums, and otherwise the statistic
     /// of the pooled measurements.
     OptionalDouble value(ComparedMetric figure) {
-        if (figure.equals(ComparedMetric.FAILING)) {
+        if (figure.equals(ComparedMetric.FAILURE_RATE)) {
             return Arrays.stream(values(figure)).average();
         }
-        var all = all(figure);
+        var all = pooledMeasurement(figure);
         if (all.isEmpty()) {
             return OptionalDouble.empty();
         }
@@ -135,19 +135,19 @@ final class TuningCandidate {
     }
 
     /// The best-case final value of a statistic, assuming that the remaining runs add no counts.
-    OptionalDouble atBest(ComparedMetric figure) {
+    OptionalDouble bestCaseValue(ComparedMetric figure) {
         var value = value(figure);
-        return isCounted(figure) && value.isPresent() && runs.size() < planned
-                ? OptionalDouble.of(value.getAsDouble() * runs.size() / planned)
+        return isCounted(figure) && value.isPresent() && runs.size() < plannedRuns
+                ? OptionalDouble.of(value.getAsDouble() * runs.size() / plannedRuns)
                 : value;
     }
 
     /// Whether a statistic is a count or sum: its total can only grow with further runs, and it is
     /// reported as the mean per run.
     boolean isCounted(ComparedMetric figure) {
-        return figure.equals(ComparedMetric.FAILING)
+        return figure.equals(ComparedMetric.FAILURE_RATE)
                 || isSum(figure)
-                || all(figure).filter(Tally.class::isInstance).isPresent();
+                || pooledMeasurement(figure).filter(Tally.class::isInstance).isPresent();
     }
 
     /// A statistic of each run that has it, in seed order.
@@ -176,7 +176,7 @@ final class TuningCandidate {
     }
 
     /// Compares a statistic with that of another candidate, using the seeds that both have run.
-    MetricChange contrast(TuningCandidate other, ComparedMetric figure) {
+    MetricChange compareWith(TuningCandidate other, ComparedMetric figure) {
         if (isCounted(figure)) {
             var pairs = pairs(other, figure);
             return new PairedDifference(figure, pairs[0], pairs[1]);
@@ -185,22 +185,22 @@ final class TuningCandidate {
         var seeds =
                 runs.keySet().stream()
                         .filter(seed -> other.runs.containsKey(seed))
-                        .filter(seed -> runs.get(seed).found()[metric] != null)
-                        .filter(seed -> other.runs.get(seed).found()[metric] != null)
+                        .filter(seed -> runs.get(seed).measurements()[metric] != null)
+                        .filter(seed -> other.runs.get(seed).measurements()[metric] != null)
                         .toList();
         return PooledComparison.of(
                 figure,
-                seeds.stream().map(seed -> runs.get(seed).found()[metric]).toList(),
-                seeds.stream().map(seed -> other.runs.get(seed).found()[metric]).toList());
+                seeds.stream().map(seed -> runs.get(seed).measurements()[metric]).toList(),
+                seeds.stream().map(seed -> other.runs.get(seed).measurements()[metric]).toList());
     }
 
     private OptionalDouble value(Run run, ComparedMetric figure) {
-        if (figure.equals(ComparedMetric.FAILING)) {
-            return run.exitCode() == OPEN
+        if (figure.equals(ComparedMetric.FAILURE_RATE)) {
+            return run.exitCode() == INCONCLUSIVE_EXIT_CODE
                     ? OptionalDouble.empty()
                     : OptionalDouble.of(run.exitCode() == 0 ? 0 : 1);
         }
-        var found = run.found()[metrics.indexOf(figure.metric())];
+        var found = run.measurements()[metrics.indexOf(figure.metric())];
         return found == null ? OptionalDouble.empty() : value(found, figure);
     }
 

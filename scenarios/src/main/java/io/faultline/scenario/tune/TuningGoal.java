@@ -36,18 +36,18 @@ public record TuningGoal(Threshold threshold) {
     }
 
     /// The statistic that the goal bounds.
-    public ComparedMetric figure() {
+    public ComparedMetric metric() {
         return new ComparedMetric((threshold.part().name() + " " + threshold.statistic()).strip());
     }
 
     /// An objective that improves as the margin to the bound grows.
-    TuningObjective margin() {
-        return new TuningObjective(figure(), asksForMore());
+    TuningObjective marginObjective() {
+        return new TuningObjective(metric(), isLowerBound());
     }
 
     /// Whether a candidate's pooled runs meet the goal; false if they measured nothing.
-    boolean isReached(TuningCandidate trial) {
-        var value = trial.value(figure());
+    boolean isMetBy(TuningCandidate trial) {
+        var value = trial.value(metric());
         return value.isPresent()
                 && threshold.comparison().holds(value.getAsDouble(), threshold.bound());
     }
@@ -57,10 +57,11 @@ public record TuningGoal(Threshold threshold) {
     ///
     /// @param all the total number of planned runs
     boolean isHopeless(TuningCandidate trial, int all) {
-        if (!asksForMore() && trial.all(figure()).orElse(null) instanceof Tally sum) {
+        if (!isLowerBound()
+                && trial.pooledMeasurement(metric()).orElse(null) instanceof Tally sum) {
             return sum.count() > threshold.bound() * all; // A count can only grow.
         }
-        return !isReached(trial)
+        return !isMetBy(trial)
                 && switch (threshold.statistic()) {
                     case Percentile(double percent) -> isHopeless(trial, percent / 100);
                     case Statistic.Plain.MAX -> isHopeless(trial, 1.0);
@@ -71,7 +72,7 @@ public record TuningGoal(Threshold threshold) {
 
     /// @param share the bounded quantile, from 0 to 1
     private boolean isHopeless(TuningCandidate trial, double share) {
-        var all = trial.all(figure());
+        var all = trial.pooledMeasurement(metric());
         if (!(all.orElse(null) instanceof Samples samples) || samples.isEmpty()) {
             return false;
         }
@@ -92,10 +93,10 @@ public record TuningGoal(Threshold threshold) {
 
     private boolean isMeanHopeless(TuningCandidate trial) {
         double bound = threshold.bound();
-        if (trial.all(figure()).orElse(null) instanceof Most) {
+        if (trial.pooledMeasurement(metric()).orElse(null) instanceof Most) {
             return true; // Further runs cannot lower a maximum.
         }
-        var values = trial.values(figure());
+        var values = trial.values(metric());
         if (values.length < 2) {
             return false;
         }
@@ -104,7 +105,7 @@ public record TuningGoal(Threshold threshold) {
     }
 
     /// Whether the threshold is a lower bound.
-    private boolean asksForMore() {
+    private boolean isLowerBound() {
         return threshold.comparison() == Comparison.MORE
                 || threshold.comparison() == Comparison.AT_LEAST;
     }

@@ -17,7 +17,7 @@ public record TuningObjective(ComparedMetric figure, boolean most) {
 
     /// The metrics that `mistakes` expands to, the most severe first: a detector suspects a node,
     /// or declares it failed, although the node is up or would recover by itself.
-    private static final List<String> MISTAKES =
+    private static final List<String> MISTAKE_METRICS =
             List.of("false.failures", "unnecessary.failures", "false.suspicions");
 
     /// Parses objectives: metrics, statistics of metrics, or the shorthand `mistakes`.
@@ -26,7 +26,8 @@ public record TuningObjective(ComparedMetric figure, boolean most) {
     public static List<TuningObjective> parseAll(List<String> texts, boolean most) {
         return texts.stream()
                 .map(String::strip)
-                .flatMap(text -> text.equals("mistakes") ? MISTAKES.stream() : Stream.of(text))
+                .flatMap(text ->
+                        text.equals("mistakes") ? MISTAKE_METRICS.stream() : Stream.of(text))
                 .map(text -> parse(text, most))
                 .distinct()
                 .toList();
@@ -57,14 +58,15 @@ public record TuningObjective(ComparedMetric figure, boolean most) {
 
     /// The objective's value for a candidate, negated if maximised so that lower is better; empty
     /// if the runs have no value.
-    OptionalDouble of(TuningCandidate trial) {
+    OptionalDouble costOf(TuningCandidate trial) {
         var value = trial.value(figure);
         return most && value.isPresent() ? OptionalDouble.of(-value.getAsDouble()) : value;
     }
 
-    /// Like [#of], but when minimising, assumes the best case for the candidate's remaining runs.
-    OptionalDouble atBest(TuningCandidate trial) {
-        return most ? of(trial) : trial.atBest(figure);
+    /// Like [#costOf], but when minimising, assumes the best case for the candidate's remaining
+    /// runs.
+    OptionalDouble bestCaseCost(TuningCandidate trial) {
+        return most ? costOf(trial) : trial.bestCaseValue(figure);
     }
 
     @Override

@@ -21,72 +21,74 @@ import java.util.stream.Collectors;
 /// matter.
 ///
 /// @param report the results
-/// @param tuning the candidates and their runs
-/// @param proof the comparison of the best and the current settings; empty if there was none
-/// @param howFar a description of the progress, if tuning is still running
+/// @param tuner the candidates and their runs
+/// @param validation the comparison of the best and the current settings; empty if there was none
+/// @param progressText a description of the progress, if tuning is still running
 record TuningPage(
         TuningReport report,
-        Tuner tuning,
-        Optional<HoldoutValidation> proof,
-        Optional<String> howFar) {
+        Tuner tuner,
+        Optional<HoldoutValidation> validation,
+        Optional<String> progressText) {
 
     static final String NAME = "tune.html";
 
-    private static final int MOST_ROWS = 50;
+    private static final int MAX_ROWS = 50;
 
     String html() {
-        return CampaignHtml.page("tune: " + plan().cells().name(), howFar, this::fill);
+        return CampaignHtml.page("tune: " + plan().cells().name(), progressText, this::writeBody);
     }
 
     private Tuner.Plan plan() {
-        return tuning.plan();
+        return tuner.plan();
     }
 
-    private ParetoSelection choice() {
-        return tuning.choice();
+    private ParetoSelection selection() {
+        return tuner.choice();
     }
 
-    private void fill(Html html) {
-        banner(html);
+    private void writeBody(Html html) {
+        writeBanner(html);
         var facts = new LinkedHashMap<String, String>();
-        facts.put("Goal", plan().goals().isEmpty() ? "none" : names(plan().goals()));
-        facts.put("Costs", names(plan().costs()));
-        facts.put("Seeds", report.seeds());
+        facts.put("Goal", plan().goals().isEmpty() ? "none" : joinNames(plan().goals()));
+        facts.put("Costs", joinNames(plan().costs()));
+        facts.put("Seeds", report.describeSeeds());
         facts.put("Version", report.version());
-        CampaignHtml.facts(facts, html);
+        CampaignHtml.writeFacts(facts, html);
         for (var timeout : plan().derived()) {
-            CampaignHtml.section("Latencies behind " + timeout.path(), html);
-            timeout.histogram(choice().chosen().map(it -> it.cell().values().get(timeout.path())))
+            CampaignHtml.writeSectionHeading("Latencies behind " + timeout.path(), html);
+            timeout.histogram(
+                            selection().chosen().map(it -> it.cell().values().get(timeout.path())))
                     .write(html);
         }
-        settings(html);
-        var curves = new SettingCurves(report, tuning);
-        if (curves.areDrawn()) {
+        writeSettings(html);
+        var curves = new SettingCurves(report, tuner);
+        if (curves.hasCurves()) {
             curves.write(html);
         }
-        proof.ifPresent(it -> proof(it, html));
-        if (!curves.areDrawn()) {
-            tradeoffs(html);
+        validation.ifPresent(it -> validation(it, html));
+        if (!curves.hasCurves()) {
+            writeTradeoffs(html);
         }
-        if (!tuning.influences().isEmpty()) {
-            CampaignHtml.section("Which settings matter", html);
-            tuning.influences().write(html);
+        if (!tuner.sensitivities().isEmpty()) {
+            CampaignHtml.writeSectionHeading("Which settings matter", html);
+            tuner.sensitivities().write(html);
         }
-        next(html);
+        writeNextSteps(html);
     }
 
-    private static String names(List<?> things) {
+    private static String joinNames(List<?> things) {
         return things.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
-    private void banner(Html html) {
+    private void writeBanner(Html html) {
         var verdict = report.verdict();
         var counts = new LinkedHashMap<String, Long>();
-        counts.put("tried", report.tried());
-        counts.put("pruned early", report.givenUp());
-        counts.put("meet the goal", (long) choice().reached().size());
-        if (howFar.isPresent()) {
-            Banner.unfinished("tune", plan().cells().name(), howFar.get()).write(counts, html);
+        counts.put("tried", report.triedCount());
+        counts.put("pruned early", report.prunedCount());
+        counts.put("meet the goal", (long) selection().meetingGoals().size());
+        if (progressText.isPresent()) {
+            Banner.inProgress("tune", plan().cells().name(), progressText.get())
+                    .write(counts, html);
             return;
         }
         new Banner(
@@ -101,35 +103,37 @@ record TuningPage(
                             case MIXED, UNSURE, INTERRUPTED -> '?';
                         },
                         "tune",
-                        report.word(),
+                        report.verdictName(),
                         plan().cells().name(),
-                        report.sentence())
+                        report.verdictExplanation())
                 .write(counts, html);
     }
 
-    private void settings(Html html) {
-        CampaignHtml.section("Best and current settings", html);
+    private void writeSettings(Html html) {
+        CampaignHtml.writeSectionHeading("Best and current settings", html);
         var rows = new ArrayList<TuningCandidate>();
-        rows.add(tuning.today());
-        choice().chosen().filter(best -> best != tuning.today()).ifPresent(rows::add);
+        rows.add(tuner.current());
+        selection().chosen().filter(best -> best != tuner.current()).ifPresent(rows::add);
         html.raw("<div class=\"card\">");
-        table(report.listsAll() ? report.byValue() : rows, html);
-        report.disqualified().forEach(sentence -> html.element("p", sentence));
-        CampaignHtml.meanings(report.judged().stream().map(ComparedMetric::name).toList(), html);
+        writeTable(report.listsAllCandidates() ? report.measuredCandidates() : rows, html);
+        report.disqualificationNotes().forEach(sentence -> html.element("p", sentence));
+        CampaignHtml.writeDefinitions(
+                report.decidingMetrics().stream().map(ComparedMetric::name).toList(), html);
         html.raw("</div>\n");
     }
 
-    private void table(List<TuningCandidate> rows, Html html) {
-        var table = html.matrix(rows).corner().columns(tuning.today().cell().values().keySet());
-        table.columns(report.judged().stream().map(ComparedMetric::name).toList());
-        table.rows(trial -> {
-            html.rowHeading(name(trial));
+    private void writeTable(List<TuningCandidate> rows, Html html) {
+        var table =
+                html.matrix(rows).cornerCell().columns(tuner.current().cell().values().keySet());
+        table.columns(report.decidingMetrics().stream().map(ComparedMetric::name).toList());
+        table.writeRows(trial -> {
+            html.rowHeading(candidateLabel(trial));
             trial.cell().values().sequencedValues().forEach(it -> html.cell("gap", it));
-            for (var figure : report.judged()) {
+            for (var figure : report.decidingMetrics()) {
                 boolean isMissed =
                         plan().goals().stream()
-                                .filter(goal -> goal.figure().equals(figure))
-                                .anyMatch(goal -> !goal.isReached(trial));
+                                .filter(goal -> goal.metric().equals(figure))
+                                .anyMatch(goal -> !goal.isMetBy(trial));
                 var value = TuningReport.written(figure, trial.value(figure));
                 html.cell(isMissed ? "no" : "h-1", value);
             }
@@ -137,26 +141,29 @@ record TuningPage(
         html.raw("\n");
     }
 
-    private void proof(HoldoutValidation proof, Html html) {
-        CampaignHtml.section("Significance", html);
+    private void validation(HoldoutValidation proof, Html html) {
+        CampaignHtml.writeSectionHeading("Significance", html);
         html.write(
                 "<p class=\"look\">%s</p>",
                 "The best and the current settings were compared on %s that tuning did not use. Runs are paired by seed."
                         .formatted(Quantity.count(plan().confirming().count(), "fresh seed")));
         html.raw("\n<div class=\"card\">");
-        var table = html.matrix(proof.differences()).corner().columns(TuningReport.COLUMNS);
-        table.rows(difference -> {
-            html.rowHeading(difference.figure().name());
+        var table =
+                html.matrix(proof.differences())
+                        .cornerCell()
+                        .columns(TuningReport.COMPARISON_COLUMNS);
+        table.writeRows(difference -> {
+            html.rowHeading(difference.metric().name());
             report.row(proof, difference).forEach(it -> html.cell("gap", it));
         });
         html.raw("</div>\n");
-        report.judged().stream()
+        report.decidingMetrics().stream()
                 .filter(figure -> figure.unit() == ComparedMetric.Unit.TIME)
-                .forEach(figure -> histogram(proof, figure, html));
+                .forEach(figure -> writeHistogram(proof, figure, html));
     }
 
-    private static void histogram(HoldoutValidation proof, ComparedMetric figure, Html html) {
-        var current = new CdfChart.Sample("current", proof.today().values(figure));
+    private static void writeHistogram(HoldoutValidation proof, ComparedMetric figure, Html html) {
+        var current = new CdfChart.Sample("current", proof.current().values(figure));
         var best = new CdfChart.Sample("best", proof.best().values(figure));
         if (current.times().length == 0 || best.times().length == 0) {
             return;
@@ -170,44 +177,47 @@ record TuningPage(
         html.raw("</div></figure>\n");
     }
 
-    private void tradeoffs(Html html) {
-        CampaignHtml.section("Trade-offs", html);
+    private void writeTradeoffs(Html html) {
+        CampaignHtml.writeSectionHeading("Trade-offs", html);
         html.write(
                 "<p class=\"look\">%s</p>",
                 "The line is the Pareto front: along it, improving one metric worsens another. The"
                         + " table below lists these settings. The best settings are the knee of the"
                         + " front among those that meet the goal.");
         html.raw("\n");
-        var figures = plan().figures();
+        var figures = plan().comparedMetrics();
         for (int i = 1; i < figures.size(); i++) {
-            figure(figures.getFirst(), figures.get(i), html);
+            writeScatterPlot(figures.getFirst(), figures.get(i), html);
         }
-        var front = choice().front();
+        var front = selection().front();
         html.raw("<div class=\"card\">");
-        table(front.subList(0, Math.min(MOST_ROWS, front.size())), html);
-        if (front.size() > MOST_ROWS) {
-            html.element("p", "… and " + (front.size() - MOST_ROWS) + " more; see tune.json.");
+        writeTable(front.subList(0, Math.min(MAX_ROWS, front.size())), html);
+        if (front.size() > MAX_ROWS) {
+            html.element("p", "… and " + (front.size() - MAX_ROWS) + " more; see tune.json.");
         }
         html.raw("</div>\n");
     }
 
-    private void figure(ComparedMetric across, ComparedMetric up, Html html) {
+    private void writeScatterPlot(ComparedMetric across, ComparedMetric up, Html html) {
         var points = new ArrayList<Point>();
-        for (var trial : tuning.trials()) {
+        for (var trial : tuner.candidates()) {
             var x = trial.value(across);
             var y = trial.value(up);
             if (x.isPresent() && y.isPresent() && !trial.isDisqualified()) {
                 points.add(
                         new Point(
-                                x.getAsDouble(), y.getAsDouble(), report.role(trial), name(trial)));
+                                x.getAsDouble(),
+                                y.getAsDouble(),
+                                report.role(trial),
+                                candidateLabel(trial)));
             }
         }
         var bound =
                 plan().goals().stream()
-                        .filter(goal -> goal.figure().equals(across))
+                        .filter(goal -> goal.metric().equals(across))
                         .mapToDouble(goal -> goal.threshold().bound())
                         .findFirst();
-        var drawn = new ParetoChart(side(across), side(up), points, bound);
+        var drawn = new ParetoChart(chartAxis(across), chartAxis(up), points, bound);
         if (drawn.isEmpty()) {
             return;
         }
@@ -226,29 +236,30 @@ record TuningPage(
         html.raw("</div></figure>\n");
     }
 
-    private static Side side(ComparedMetric figure) {
-        return new Side(figure.name(), TuningReport.scale(figure));
+    private static Side chartAxis(ComparedMetric figure) {
+        return new Side(figure.name(), TuningReport.valueUnit(figure));
     }
 
     /// A candidate's label in charts and tables; candidates on the Pareto front are numbered.
-    private String name(TuningCandidate trial) {
+    private String candidateLabel(TuningCandidate trial) {
         return switch (report.role(trial)) {
             case TODAY -> "current";
             case BEST -> "best";
-            case FRONT -> Integer.toString(choice().front().indexOf(trial) + 1);
+            case FRONT -> Integer.toString(selection().front().indexOf(trial) + 1);
             case TRIED -> "";
         };
     }
 
-    private void next(Html html) {
-        CampaignHtml.section("Next steps", html);
+    private void writeNextSteps(Html html) {
+        CampaignHtml.writeSectionHeading("Next steps", html);
         html.raw("<div class=\"card\">");
-        choice().chosen()
+        selection()
+                .chosen()
                 .ifPresent(best -> {
                     html.element("p", "The best settings are in tuned.yaml, next to this report.");
-                    CampaignHtml.command("Run", best.cell().replay(), html);
+                    CampaignHtml.writeCommand("Run", best.cell().replay(), html);
                 });
-        CampaignHtml.command("Current", tuning.today().cell().replay(), html);
+        CampaignHtml.writeCommand("Current", tuner.current().cell().replay(), html);
         html.raw("</div>\n");
     }
 }

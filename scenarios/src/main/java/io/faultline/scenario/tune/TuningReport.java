@@ -35,42 +35,45 @@ public final class TuningReport {
     /// Incremented when a change to the JSON could break a reader.
     public static final int SCHEMA_VERSION = 1;
 
-    static final List<String> COLUMNS = List.of("current", "best", "change", "95 % interval", "");
+    static final List<String> COMPARISON_COLUMNS =
+            List.of("current", "best", "change", "95 % interval", "");
 
-    private static final int MOST_SHOWN = 10;
+    private static final int MAX_CANDIDATES_SHOWN = 10;
 
-    private final Tuner tuning;
+    private final Tuner tuner;
     private final Tuner.Plan plan;
     private final Source written;
-    private final ParameterSweep.Plan cells;
+    private final ParameterSweep.Plan sweepPlan;
     private final boolean isComplete;
     private final String version;
-    private final ParetoSelection choice;
-    private final Optional<HoldoutValidation> proof;
+    private final ParetoSelection selection;
+    private final Optional<HoldoutValidation> validation;
 
-    /// @param tuning the candidates and their runs
+    /// @param tuner the candidates and their runs
     /// @param written the source text of the scenario
-    /// @param cells the cells without the thresholds that [MeasuredCells] adds
+    /// @param sweepPlan the cells without the thresholds that [MeasuredCells] adds
     /// @param isComplete whether all runs have finished
     /// @param version the Faultline version
     public TuningReport(
-            Tuner tuning,
+            Tuner tuner,
             Source written,
-            ParameterSweep.Plan cells,
+            ParameterSweep.Plan sweepPlan,
             boolean isComplete,
             String version) {
-        this.tuning = tuning;
-        this.plan = tuning.plan();
+        this.tuner = tuner;
+        this.plan = tuner.plan();
         this.written = written;
-        this.cells = cells;
+        this.sweepPlan = sweepPlan;
         this.isComplete = isComplete;
         this.version = version;
-        this.choice = tuning.choice();
-        this.proof =
-                isComplete && !tuning.fresh().isEmpty()
+        this.selection = tuner.choice();
+        this.validation =
+                isComplete && !tuner.holdoutCandidates().isEmpty()
                         ? Optional.of(
                                 HoldoutValidation.of(
-                                        tuning.fresh().getFirst(), tuning.fresh().getLast(), plan))
+                                        tuner.holdoutCandidates().getFirst(),
+                                        tuner.holdoutCandidates().getLast(),
+                                        plan))
                         : Optional.empty();
     }
 
@@ -78,57 +81,60 @@ public final class TuningReport {
         if (!isComplete) {
             return Verdict.INTERRUPTED;
         }
-        if (choice.chosen().isEmpty()) {
-            return unmeasured().isPresent() ? Verdict.UNSURE : Verdict.UNREACHED;
+        if (selection.chosen().isEmpty()) {
+            return missingDataReason().isPresent() ? Verdict.UNSURE : Verdict.UNREACHED;
         }
-        return proof.map(HoldoutValidation::verdict).orElse(Verdict.TODAY);
+        return validation.map(HoldoutValidation::verdict).orElse(Verdict.TODAY);
     }
 
     /// Why the runs allow no choice, if they measured too little. For a model, that is so only if
     /// some settings met the goals.
-    private Optional<String> unmeasured() {
-        if (!plan.ofPrograms() && choice.reached().isEmpty()) {
+    private Optional<String> missingDataReason() {
+        if (!plan.ofPrograms() && selection.meetingGoals().isEmpty()) {
             return Optional.empty();
         }
-        if (byValue().isEmpty()) {
-            return Optional.of("no settings could be evaluated: " + tuning.today().givenUp());
+        if (measuredCandidates().isEmpty()) {
+            return Optional.of(
+                    "no settings could be evaluated: " + tuner.current().pruningReason());
         }
-        return plan.figures().stream()
-                .filter(figure -> byValue().stream().allMatch(it -> it.value(figure).isEmpty()))
+        return plan.comparedMetrics().stream()
+                .filter(figure ->
+                        measuredCandidates().stream().allMatch(it -> it.value(figure).isEmpty()))
                 .findFirst()
                 .map(figure -> "no run has samples of " + figure);
     }
 
     /// The settings that were measured. A single numeric setting is in ascending order.
-    List<TuningCandidate> byValue() {
-        return tuning.trials().stream()
+    List<TuningCandidate> measuredCandidates() {
+        return tuner.candidates().stream()
                 .filter(trial -> trial.runs() > 0 && !trial.isDisqualified())
-                .sorted(Comparator.comparingDouble(TuningReport::position))
+                .sorted(Comparator.comparingDouble(TuningReport::sortKey))
                 .toList();
     }
 
-    private static double position(TuningCandidate trial) {
+    private static double sortKey(TuningCandidate trial) {
         var values = trial.cell().values();
         return values.size() == 1 ? Axis.magnitude(values.firstEntry().getValue()).orElse(0) : 0;
     }
 
     Role role(TuningCandidate trial) {
-        if (trial == tuning.today()) {
+        if (trial == tuner.current()) {
             return Role.TODAY;
         }
-        if (choice.chosen().filter(best -> best == trial).isPresent()) {
+        if (selection.chosen().filter(best -> best == trial).isPresent()) {
             return Role.BEST;
         }
-        return choice.front().contains(trial) ? Role.FRONT : Role.TRIED;
+        return selection.front().contains(trial) ? Role.FRONT : Role.TRIED;
     }
 
     /// The settings with which programs did not run properly, a sentence for each.
-    Stream<String> disqualified() {
-        return tuning.trials().stream()
-                .filter(trial -> trial.isDisqualified() && !byValue().isEmpty())
-                .limit(MOST_SHOWN)
+    Stream<String> disqualificationNotes() {
+        return tuner.candidates().stream()
+                .filter(trial -> trial.isDisqualified() && !measuredCandidates().isEmpty())
+                .limit(MAX_CANDIDATES_SHOWN)
                 .map(trial ->
-                        "%s is excluded: %s".formatted(trial.cell().words(), trial.givenUp()));
+                        "%s is excluded: %s"
+                                .formatted(trial.cell().label(), trial.pruningReason()));
     }
 
     public int exitCode() {
@@ -137,45 +143,51 @@ public final class TuningReport {
 
     /// The scenario with the best settings, if any meet the goals. The user's file is edited in
     /// place if possible; otherwise the scenario is written with all defaults spelled out.
-    public Optional<String> tuned() {
-        return choice.chosen()
+    public Optional<String> tunedScenario() {
+        return selection
+                .chosen()
                 .map(best ->
                         (exitCode() == 0
                                                 ? "# %s: found by 'faultline tune' for %s"
-                                                        .formatted(best.cell().words(), goals())
+                                                        .formatted(
+                                                                best.cell().label(),
+                                                                describeGoals())
                                                 : "# found by 'faultline tune' for %s: %s, %s"
-                                                        .formatted(goals(), word(), sentence()))
+                                                        .formatted(
+                                                                describeGoals(),
+                                                                verdictName(),
+                                                                verdictExplanation()))
                                         .replaceAll("\\p{Cntrl}", " ")
                                 + "\n"
-                                + scenario(best));
+                                + scenarioText(best));
     }
 
-    private String scenario(TuningCandidate best) {
-        var full = cells.cells().get(best.cell().number()).scenario();
-        return ScenarioTextEditor.of(written, changes(best), full).orElse(full);
+    private String scenarioText(TuningCandidate best) {
+        var full = sweepPlan.cells().get(best.cell().number()).scenario();
+        return ScenarioTextEditor.withValues(written, changedSettings(best), full).orElse(full);
     }
 
     /// The values that differ from the current settings.
-    private Map<String, String> changes(TuningCandidate best) {
+    private Map<String, String> changedSettings(TuningCandidate best) {
         var changes = new LinkedHashMap<>(best.cell().values());
-        changes.entrySet().removeAll(tuning.today().cell().values().entrySet());
+        changes.entrySet().removeAll(tuner.current().cell().values().entrySet());
         return changes;
     }
 
     /// Writes all result files except the run log, which already exists.
     public void write(CampaignDirectory folder) throws IOException {
-        if (tuned().isPresent()) {
-            write(folder, "tuned.yaml", tuned().get());
+        if (tunedScenario().isPresent()) {
+            write(folder, "tuned.yaml", tunedScenario().get());
         }
-        write(folder, TuningPage.NAME, page(Optional.empty()));
-        write(folder, folder.results().getFileName().toString(), json());
+        write(folder, TuningPage.NAME, renderPage(Optional.empty()));
+        write(folder, folder.resultsFile().getFileName().toString(), json());
     }
 
     /// Renders `tune.html`.
     ///
     /// @param howFar a description of the progress, if tuning is still running
-    public String page(Optional<String> howFar) {
-        return new TuningPage(this, tuning, proof, howFar).html();
+    public String renderPage(Optional<String> howFar) {
+        return new TuningPage(this, tuner, validation, howFar).html();
     }
 
     private static void write(CampaignDirectory folder, String name, String text)
@@ -183,7 +195,7 @@ public final class TuningReport {
         folder.write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private String goals() {
+    private String describeGoals() {
         return plan.goals().isEmpty()
                 ? "minimal "
                         + plan.costs().stream()
@@ -199,154 +211,173 @@ public final class TuningReport {
     }
 
     /// The verdict in capitals.
-    String word() {
+    String verdictName() {
         return verdict().name();
     }
 
     /// A sentence that explains the verdict.
-    String sentence() {
+    String verdictExplanation() {
         return switch (verdict()) {
             case BETTER ->
                     "%s is significantly better than the current settings: %s"
                             .formatted(
-                                    best(), proof.flatMap(HoldoutValidation::gain).orElseThrow());
+                                    describeBest(),
+                                    validation
+                                            .flatMap(HoldoutValidation::firstImprovement)
+                                            .orElseThrow());
             case MIXED ->
                     "%s is a trade-off: %s, but %s"
                             .formatted(
-                                    best(),
-                                    proof.flatMap(HoldoutValidation::gain).orElseThrow(),
-                                    proof.flatMap(HoldoutValidation::price).orElseThrow());
+                                    describeBest(),
+                                    validation
+                                            .flatMap(HoldoutValidation::firstImprovement)
+                                            .orElseThrow(),
+                                    validation
+                                            .flatMap(HoldoutValidation::firstRegression)
+                                            .orElseThrow());
             case TODAY ->
-                    "no settings that %s are better than the current ones".formatted(considered());
-            case UNSURE -> proof.map(this::doubt).or(this::unmeasured).orElseThrow();
+                    "no settings that %s are better than the current ones"
+                            .formatted(consideredClause());
+            case UNSURE ->
+                    validation
+                            .map(this::unconfirmedReason)
+                            .or(this::missingDataReason)
+                            .orElseThrow();
             case UNREACHED ->
-                    "no settings that %s meet %s".formatted(considered(), goals())
-                            + closest().orElse("");
+                    "no settings that %s meet %s".formatted(consideredClause(), describeGoals())
+                            + describeClosestCandidate().orElse("");
             case INTERRUPTED -> "not all runs were completed";
         };
     }
 
-    private String considered() {
-        return rejected().isEmpty() ? "were tried" : "were tried and pass lint";
+    private String consideredClause() {
+        return rejectedByLint().isEmpty() ? "were tried" : "were tried and pass lint";
     }
 
     /// The candidates for the best settings that lint rejects.
-    private List<TuningCandidate> rejected() {
-        return tuning.trials().stream()
-                .filter(trial -> tuning.gate().knownObjection(trial.cell()).isPresent())
+    private List<TuningCandidate> rejectedByLint() {
+        return tuner.candidates().stream()
+                .filter(trial -> tuner.gate().knownObjection(trial.cell()).isPresent())
                 .toList();
     }
 
     /// Lint's objections to rejected candidates, and the problems that remain in the best one.
     private Stream<String> lintNotes() {
-        var rejected = rejected();
+        var rejected = rejectedByLint();
         var passedOver =
                 rejected.stream()
                         .limit(1)
                         .map(trial ->
                                 "lint rejects %s%s: %s"
                                         .formatted(
-                                                trial.cell().words(),
+                                                trial.cell().label(),
                                                 rejected.size() > 1
                                                         ? " and %s more"
                                                                 .formatted(rejected.size() - 1)
                                                         : "",
-                                                words(
-                                                        tuning.gate()
+                                                describeContradiction(
+                                                        tuner.gate()
                                                                 .objection(trial.cell())
                                                                 .orElseThrow())));
         var kept =
-                choice.chosen().stream()
-                        .flatMap(best -> tuning.gate().contradictions(best.cell()).stream())
-                        .map(found -> "still to fix (run lint for the remedy): " + words(found))
+                selection.chosen().stream()
+                        .flatMap(best -> tuner.gate().contradictions(best.cell()).stream())
+                        .map(found ->
+                                "still to fix (run lint for the remedy): "
+                                        + describeContradiction(found))
                         .distinct();
         return Stream.concat(passedOver, kept);
     }
 
-    private static String words(Contradiction found) {
+    private static String describeContradiction(Contradiction found) {
         return "%s [%s]".formatted(found.consequence(), found.rule());
     }
 
-    private String best() {
-        return choice.chosen().orElseThrow().cell().words();
+    private String describeBest() {
+        return selection.chosen().orElseThrow().cell().label();
     }
 
     /// Why the held-out seeds did not confirm the best candidate.
-    private String doubt(HoldoutValidation proof) {
+    private String unconfirmedReason(HoldoutValidation proof) {
         long first = plan.cells().seeds().count();
         long further = plan.confirming().count();
         if (proof.best().isDisqualified()) {
             return "%s looks best on the first %s, but %s"
-                    .formatted(best(), Quantity.count(first, "seed"), proof.best().givenUp());
+                    .formatted(
+                            describeBest(),
+                            Quantity.count(first, "seed"),
+                            proof.best().pruningReason());
         }
-        if (proof.missed().isPresent()) {
-            var goal = proof.missed().get();
+        if (proof.missedGoal().isPresent()) {
+            var goal = proof.missedGoal().get();
             return "%s meets %s on the first %s, but measures %s on %s; use --repeat %s to choose with more seeds"
                     .formatted(
-                            best(),
+                            describeBest(),
                             goal,
                             Quantity.count(first, "seed"),
-                            written(goal.figure(), proof.best().value(goal.figure())),
+                            written(goal.metric(), proof.best().value(goal.metric())),
                             Quantity.count(further, "fresh seed"),
                             first + further);
         }
-        if (proof.differences().stream().allMatch(MetricChange::isNone)) {
+        if (proof.differences().stream().allMatch(MetricChange::isUnchanged)) {
             return "%s looks best on the first %s, but is identical to the current settings on %s"
                     .formatted(
-                            best(),
+                            describeBest(),
                             Quantity.count(first, "seed"),
                             Quantity.count(further, "fresh seed"));
         }
         int needed = Comparison.pairsNeeded(proof.differences());
         if (further < needed) {
             return "%s looks best, but %s cannot show a significant difference; use --confirm %s or more"
-                    .formatted(best(), Quantity.count(further, "fresh seed"), needed);
+                    .formatted(describeBest(), Quantity.count(further, "fresh seed"), needed);
         }
-        return proof.price()
+        return proof.firstRegression()
                 .map(price ->
                         "%s looks best on the first %s, but regresses (%s) on %s"
                                 .formatted(
-                                        best(),
+                                        describeBest(),
                                         Quantity.count(first, "seed"),
                                         price,
                                         Quantity.count(further, "fresh seed")))
                 .orElseGet(() ->
-                        best()
+                        describeBest()
                                 + " looks best, but the difference is not significant; raise"
                                 + " --confirm to use more seeds");
     }
 
     /// Describes the candidate that comes closest to an unmet goal, and its extra cost.
-    private Optional<String> closest() {
+    private Optional<String> describeClosestCandidate() {
         return plan.goals().stream()
-                .filter(goal -> candidates().noneMatch(goal::isReached))
+                .filter(goal -> candidates().noneMatch(goal::isMetBy))
                 .findFirst()
                 .flatMap(goal ->
                         candidates()
-                                .filter(trial -> goal.margin().of(trial).isPresent())
+                                .filter(trial -> goal.marginObjective().costOf(trial).isPresent())
                                 .min(
-                                        Comparator.comparingDouble(
-                                                trial -> goal.margin().of(trial).getAsDouble()))
+                                        Comparator.comparingDouble(trial ->
+                                                goal.marginObjective().costOf(trial).getAsDouble()))
                                 .map(trial ->
                                         "; %s comes closest, with %s%s"
                                                 .formatted(
-                                                        trial.cell().words(),
+                                                        trial.cell().label(),
                                                         written(
-                                                                goal.figure(),
-                                                                trial.value(goal.figure())),
-                                                        price(trial))));
+                                                                goal.metric(),
+                                                                trial.value(goal.metric())),
+                                                        describeWorseCost(trial))));
     }
 
     private Stream<TuningCandidate> candidates() {
-        return tuning.trials().stream().filter(trial -> !trial.isDisqualified());
+        return tuner.candidates().stream().filter(trial -> !trial.isDisqualified());
     }
 
     /// Describes the first cost in which a candidate is worse than the current settings so far.
-    private String price(TuningCandidate trial) {
+    private String describeWorseCost(TuningCandidate trial) {
         return plan.costs().stream()
-                .filter(cost -> cost.of(trial).isPresent() && cost.of(tuning.today()).isPresent())
                 .filter(cost ->
-                        cost.of(trial).getAsDouble() > cost.of(tuning.today()).getAsDouble())
+                        cost.costOf(trial).isPresent() && cost.costOf(tuner.current()).isPresent())
+                .filter(cost ->
+                        cost.costOf(trial).getAsDouble()
+                                > cost.costOf(tuner.current()).getAsDouble())
                 .findFirst()
                 .map(cost ->
                         ", but its %s is %s, against %s with the current settings"
@@ -355,102 +386,103 @@ public final class TuningReport {
                                         written(cost.figure(), trial.value(cost.figure())),
                                         written(
                                                 cost.figure(),
-                                                tuning.today().value(cost.figure()))))
+                                                tuner.current().value(cost.figure()))))
                 .orElse("");
     }
 
     /// Describes the seeds used for selection and for confirmation.
-    String seeds() {
+    String describeSeeds() {
         return "%s, and %s to compare the best settings with the current ones"
                 .formatted(plan.cells().seeds(), plan.confirming());
     }
 
     /// The number of candidates that were run.
-    long tried() {
-        return tuning.trials().stream().filter(trial -> trial.runs() > 0).count();
+    long triedCount() {
+        return tuner.candidates().stream().filter(trial -> trial.runs() > 0).count();
     }
 
     /// The number of candidates that were run and then pruned.
-    long givenUp() {
-        return tuning.trials().stream()
-                .filter(trial -> trial.runs() > 0 && trial.isGivenUp())
+    long prunedCount() {
+        return tuner.candidates().stream()
+                .filter(trial -> trial.runs() > 0 && trial.isPruned())
                 .count();
     }
 
     /// The result on one screen.
     public String text() {
         var lines = new ArrayList<String>();
-        lines.add(word() + "  " + plan.cells().name() + ": " + sentence());
+        lines.add(verdictName() + "  " + plan.cells().name() + ": " + verdictExplanation());
         lines.add("");
         lines.add(
                 "%s tried, %s pruned early%s"
                         .formatted(
-                                Quantity.count(tried(), "cell"),
-                                Quantity.count(givenUp()),
+                                Quantity.count(triedCount(), "cell"),
+                                Quantity.count(prunedCount()),
                                 plan.goals().isEmpty()
                                         ? ""
                                         : ", %s met %s"
                                                 .formatted(
-                                                        Quantity.count(choice.reached().size()),
-                                                        goals())));
-        if (tuning.trials().size() > tried()) {
+                                                        Quantity.count(
+                                                                selection.meetingGoals().size()),
+                                                        describeGoals())));
+        if (tuner.candidates().size() > triedCount()) {
             lines.add(
-                    Quantity.count(tuning.trials().size() - tried(), "cell")
+                    Quantity.count(tuner.candidates().size() - triedCount(), "cell")
                             + " cannot be run: see tune.json");
         }
         plan.derived().forEach(it -> lines.addAll(it.lines()));
         lintNotes().forEach(lines::add);
-        disqualified().forEach(lines::add);
+        disqualificationNotes().forEach(lines::add);
         lines.add("");
-        lines.addAll(table());
-        proof.ifPresent(it -> {
+        lines.addAll(candidateTable());
+        validation.ifPresent(it -> {
             lines.add("");
             var rows = new ArrayList<List<String>>();
             var head =
                     new ArrayList<>(
                             List.of(Quantity.count(plan.confirming().count(), "fresh seed")));
-            head.addAll(COLUMNS);
+            head.addAll(COMPARISON_COLUMNS);
             rows.add(head);
             for (var difference : it.differences()) {
-                var row = new ArrayList<>(List.of(difference.figure().name()));
+                var row = new ArrayList<>(List.of(difference.metric().name()));
                 row.addAll(row(it, difference));
                 rows.add(row);
             }
             lines.addAll(TextColumns.aligned(rows));
         });
-        if (!tuning.influences().isEmpty()) {
+        if (!tuner.sensitivities().isEmpty()) {
             lines.add("");
-            lines.addAll(tuning.influences().lines());
+            lines.addAll(tuner.sensitivities().lines());
         }
         return String.join("\n", lines) + "\n";
     }
 
     /// The statistics that determine the choice: the failure rate if any run failed, the goals and
     /// the costs.
-    List<ComparedMetric> judged() {
+    List<ComparedMetric> decidingMetrics() {
         boolean isFailing =
-                tuning.trials().stream()
-                        .anyMatch(trial -> trial.value(ComparedMetric.FAILING).orElse(0) > 0);
+                tuner.candidates().stream()
+                        .anyMatch(trial -> trial.value(ComparedMetric.FAILURE_RATE).orElse(0) > 0);
         return Stream.concat(
-                        isFailing ? Stream.of(ComparedMetric.FAILING) : Stream.empty(),
-                        plan.figures().stream())
+                        isFailing ? Stream.of(ComparedMetric.FAILURE_RATE) : Stream.empty(),
+                        plan.comparedMetrics().stream())
                 .toList();
     }
 
     /// Programs are tuned with few values, and the rejected ones show the reason for the choice.
-    boolean listsAll() {
-        return plan.ofPrograms() && tried() <= MOST_SHOWN;
+    boolean listsAllCandidates() {
+        return plan.ofPrograms() && triedCount() <= MAX_CANDIDATES_SHOWN;
     }
 
-    private List<String> table() {
+    private List<String> candidateTable() {
         var rows = new ArrayList<List<String>>();
         var head = new ArrayList<>(List.of(""));
-        head.addAll(tuning.today().cell().values().sequencedKeySet());
-        judged().forEach(figure -> head.add(figure.name()));
+        head.addAll(tuner.current().cell().values().sequencedKeySet());
+        decidingMetrics().forEach(figure -> head.add(figure.name()));
         rows.add(head);
-        if (listsAll()) {
+        if (listsAllCandidates()) {
             head.add("runs");
-            for (var trial : byValue()) {
+            for (var trial : measuredCandidates()) {
                 var row =
                         row(
                                 switch (role(trial)) {
@@ -464,14 +496,15 @@ public final class TuningReport {
             }
             return rows.size() == 1 ? List.of() : TextColumns.aligned(rows);
         }
-        rows.add(row("current", tuning.today()));
-        choice.chosen()
-                .filter(best -> best != tuning.today())
+        rows.add(row("current", tuner.current()));
+        selection
+                .chosen()
+                .filter(best -> best != tuner.current())
                 .ifPresent(best -> rows.add(row("best", best)));
-        choice.front().stream()
-                .filter(trial -> choice.chosen().filter(best -> best == trial).isEmpty())
-                .filter(trial -> trial != tuning.today())
-                .limit(MOST_SHOWN)
+        selection.front().stream()
+                .filter(trial -> selection.chosen().filter(best -> best == trial).isEmpty())
+                .filter(trial -> trial != tuner.current())
+                .limit(MAX_CANDIDATES_SHOWN)
                 .forEach(trial -> rows.add(row("front", trial)));
         return TextColumns.aligned(rows);
     }
@@ -479,15 +512,15 @@ public final class TuningReport {
     private List<String> row(String what, TuningCandidate trial) {
         var row = new ArrayList<>(List.of(what));
         row.addAll(trial.cell().values().sequencedValues());
-        judged().forEach(figure -> row.add(written(figure, trial.value(figure))));
+        decidingMetrics().forEach(figure -> row.add(written(figure, trial.value(figure))));
         return row;
     }
 
     static String written(ComparedMetric figure, OptionalDouble value) {
-        return value.isPresent() ? scale(figure).text(value.getAsDouble()) : "–";
+        return value.isPresent() ? valueUnit(figure).format(value.getAsDouble()) : "–";
     }
 
-    static ValueUnit scale(ComparedMetric figure) {
+    static ValueUnit valueUnit(ComparedMetric figure) {
         return switch (figure.unit()) {
             case TIME -> ValueUnit.TIME;
             case SHARE -> ValueUnit.SHARE;
@@ -500,11 +533,11 @@ public final class TuningReport {
         if (difference.pairs() == 0) {
             return List.of("–", "–", "", "", "nothing to compare");
         }
-        var row = new ArrayList<>(difference.written());
+        var row = new ArrayList<>(difference.tableCells());
         row.add(
-                difference.isNone()
+                difference.isUnchanged()
                         ? "unchanged"
-                        : it.shown().contains(difference.figure())
+                        : it.significantMetrics().contains(difference.metric())
                                 ? "significant"
                                 : "not significant");
         return row;
@@ -512,7 +545,7 @@ public final class TuningReport {
 
     /// `tune.json` as a text.
     public String json() {
-        var differences = proof.map(HoldoutValidation::differences).orElse(List.of());
+        var differences = validation.map(HoldoutValidation::differences).orElse(List.of());
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
                 .with("version", version)
@@ -522,45 +555,47 @@ public final class TuningReport {
                 .with("goals", plan.goals().stream().map(TuningGoal::toString))
                 .with("seeds", plan.cells().seeds().toString())
                 .with("confirmingSeeds", plan.confirming().toString())
-                .with("best", choice.chosen().map(it -> it.cell().number()))
-                .with("replay", choice.chosen().map(it -> it.cell().replay()))
+                .with("best", selection.chosen().map(it -> it.cell().number()))
+                .with("replay", selection.chosen().map(it -> it.cell().replay()))
                 .with("comparison", differences.stream().map(this::json))
-                .with("influence", tuning.influences().json())
-                .with("front", choice.front().stream().map(it -> it.cell().number()))
-                .with("cells", tuning.trials().stream().map(this::json))
-                .text();
+                .with("influence", tuner.sensitivities().json())
+                .with("front", selection.front().stream().map(it -> it.cell().number()))
+                .with("cells", tuner.candidates().stream().map(this::json))
+                .toIndentedJson();
     }
 
     private JsonObject json(MetricChange difference) {
         var json =
                 new JsonObject()
-                        .with("number", difference.figure().name())
+                        .with("number", difference.metric().name())
                         .with("pairs", difference.pairs());
         if (difference.pairs() > 0) {
-            json.with("before", difference.from())
-                    .with("after", difference.to())
+            json.with("before", difference.baseValue())
+                    .with("after", difference.newValue())
                     .with("change", difference.change())
                     .with("low95", difference.interval().map(Confidence::low))
                     .with("high95", difference.interval().map(Confidence::high))
                     .with("chance", difference.pValue());
         }
-        return json.with("shown", proof.orElseThrow().shown().contains(difference.figure()));
+        return json.with(
+                "shown",
+                validation.orElseThrow().significantMetrics().contains(difference.metric()));
     }
 
     private JsonObject json(TuningCandidate trial) {
         var numbers = new JsonObject();
-        judged().forEach(figure -> numbers.with(figure.name(), trial.value(figure)));
+        decidingMetrics().forEach(figure -> numbers.with(figure.name(), trial.value(figure)));
         var json =
                 new JsonObject()
                         .with("cell", trial.cell().number())
                         .with("values", trial.cell().values())
                         .with("runs", trial.runs());
-        tuning.gate()
+        tuner.gate()
                 .knownObjection(trial.cell())
                 .ifPresent(it -> json.with("rejectedByLint", it.rule()));
-        return (trial.isGivenUp()
-                        ? json.with("givenUp", trial.givenUp())
-                        : json.with("reached", choice.reached().contains(trial)))
+        return (trial.isPruned()
+                        ? json.with("givenUp", trial.pruningReason())
+                        : json.with("reached", selection.meetingGoals().contains(trial)))
                 .with("numbers", numbers);
     }
 }

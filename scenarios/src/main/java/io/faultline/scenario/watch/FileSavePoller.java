@@ -16,21 +16,21 @@ import java.util.Map;
 final class FileSavePoller {
 
     /// The number of consecutive identical polls after which a change counts as a save.
-    private static final int AT_REST = 2;
+    private static final int STABLE_POLLS = 2;
 
     /// The same number if a file is missing or empty, which is rarely intended.
-    private static final int GONE = 10;
+    private static final int STABLE_POLLS_IF_EMPTY = 10;
 
     private final Path file;
-    private Map<Path, Stamp> known;
-    private Map<Path, Stamp> seen = Map.of();
-    private int times;
+    private Map<Path, Stamp> baselineStamps;
+    private Map<Path, Stamp> lastPolledStamps = Map.of();
+    private int stablePollCount;
 
     /// The file attributes that a save changes.
     ///
     /// @param size -1 if the file does not exist
-    /// @param identity the file key (inode), if the file system has one
-    private record Stamp(long size, FileTime time, String identity, boolean isReadable) {
+    /// @param fileKey the file key (inode), if the file system has one
+    private record Stamp(long size, FileTime modifiedTime, String fileKey, boolean isReadable) {
 
         static Stamp of(Path file) {
             try {
@@ -49,10 +49,10 @@ final class FileSavePoller {
     /// @param file the main file, which is always watched; its current state is the baseline
     FileSavePoller(Path file) {
         this.file = file;
-        this.known = stamps(List.of());
+        this.baselineStamps = readStamps(List.of());
     }
 
-    private Map<Path, Stamp> stamps(Iterable<Path> others) {
+    private Map<Path, Stamp> readStamps(Iterable<Path> others) {
         var stamps = new LinkedHashMap<Path, Stamp>();
         stamps.put(file, Stamp.of(file));
         others.forEach(other -> stamps.put(other, Stamp.of(other)));
@@ -60,29 +60,29 @@ final class FileSavePoller {
     }
 
     /// Replaces the set of additional files to watch; their current state is the baseline.
-    synchronized void beside(List<Path> others) {
-        var stamps = stamps(others);
-        stamps.put(file, known.get(file)); // It may have been saved since.
-        known = stamps;
+    synchronized void watchAdditionalFiles(List<Path> others) {
+        var stamps = readStamps(others);
+        stamps.put(file, baselineStamps.get(file)); // It may have been saved since.
+        baselineStamps = stamps;
     }
 
     /// Polls the files once.
     ///
     /// @return whether a file was saved or deleted since this method last returned true
-    synchronized boolean look() {
-        var now = stamps(known.keySet());
-        if (now.equals(known)) {
-            times = 0;
+    synchronized boolean poll() {
+        var now = readStamps(baselineStamps.keySet());
+        if (now.equals(baselineStamps)) {
+            stablePollCount = 0;
             return false;
         }
-        times = now.equals(seen) ? times + 1 : 1;
-        seen = now;
+        stablePollCount = now.equals(lastPolledStamps) ? stablePollCount + 1 : 1;
+        lastPolledStamps = now;
         boolean isWhole = now.values().stream().allMatch(stamp -> stamp.size() > 0);
-        if (times < (isWhole ? AT_REST : GONE)) {
+        if (stablePollCount < (isWhole ? STABLE_POLLS : STABLE_POLLS_IF_EMPTY)) {
             return false;
         }
-        known = now;
-        times = 0;
+        baselineStamps = now;
+        stablePollCount = 0;
         return true;
     }
 }

@@ -19,13 +19,14 @@ import java.util.concurrent.Executors;
 /// browser cannot read the report through cross-origin requests or DNS rebinding.
 final class LoopbackHttpServer implements AutoCloseable {
 
-    private static final InetAddress HERE = InetAddress.getLoopbackAddress();
-    private static final List<String> NAMES = List.of(HERE.getHostAddress(), "localhost", "[::1]");
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final List<String> ALLOWED_HOSTS =
+            List.of(LOOPBACK.getHostAddress(), "localhost", "[::1]");
 
     private static final int OK = 200;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    private static final int WRONG_METHOD = 405;
+    private static final int METHOD_NOT_ALLOWED = 405;
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -50,15 +51,15 @@ final class LoopbackHttpServer implements AutoCloseable {
     /// @param pages the handlers, by path
     /// @throws java.net.BindException if the port is in use
     LoopbackHttpServer(int port, Map<String, Maker> pages) throws IOException {
-        server = HttpServer.create(new InetSocketAddress(HERE, port), 0);
+        server = HttpServer.create(new InetSocketAddress(LOOPBACK, port), 0);
         server.setExecutor(threads);
-        server.createContext("/", exchange -> answer(exchange, pages));
+        server.createContext("/", exchange -> handleRequest(exchange, pages));
         server.start();
     }
 
     /// The URL of the root page.
     URI address() {
-        var host = HERE.getHostAddress();
+        var host = LOOPBACK.getHostAddress();
         return URI.create(
                 "http://%s:%s/"
                         .formatted(
@@ -66,17 +67,18 @@ final class LoopbackHttpServer implements AutoCloseable {
                                 server.getAddress().getPort()));
     }
 
-    private static void answer(HttpExchange exchange, Map<String, Maker> pages) throws IOException {
+    private static void handleRequest(HttpExchange exchange, Map<String, Maker> pages)
+            throws IOException {
         try (exchange) {
             var address = exchange.getRequestURI();
             var maker = Optional.ofNullable(pages.get(address.getPath()));
-            if (!isFromHere(exchange)) {
+            if (!isTrustedOrigin(exchange)) {
                 refuse(
                         exchange,
                         FORBIDDEN,
                         "This report is served only to browsers on the local machine.");
             } else if (!"GET".equals(exchange.getRequestMethod())) {
-                refuse(exchange, WRONG_METHOD, "This report is read-only.");
+                refuse(exchange, METHOD_NOT_ALLOWED, "This report is read-only.");
             } else if (maker.isEmpty()) {
                 refuse(exchange, NOT_FOUND, "Not found.");
             } else {
@@ -89,12 +91,12 @@ final class LoopbackHttpServer implements AutoCloseable {
     }
 
     /// Whether a request comes from this server's own page, or from the user opening its URL.
-    private static boolean isFromHere(HttpExchange exchange) {
+    private static boolean isTrustedOrigin(HttpExchange exchange) {
         var headers = exchange.getRequestHeaders();
         var host = Optional.ofNullable(headers.getFirst("Host")).orElse("");
         var origin = headers.getFirst("Origin");
         var site = headers.getFirst("Sec-Fetch-Site");
-        return NAMES.contains(host.replaceFirst(":\\d+$", ""))
+        return ALLOWED_HOSTS.contains(host.replaceFirst(":\\d+$", ""))
                 && (origin == null || origin.equals("http://" + host))
                 && (site == null || List.of("same-origin", "none").contains(site));
     }

@@ -15,25 +15,25 @@ record WatchPage(WatchStatus status) {
 
     /// The full page. Without JavaScript, it reloads itself periodically.
     String html() {
-        return Html.served("watch", status.headline() + " – Faultline", this::fill);
+        return Html.servedPage("watch", status.headline() + " – Faultline", this::writeBody);
     }
 
-    private void fill(Html html) {
+    private void writeBody(Html html) {
         html.raw("<header id=\"now\" class=\"" + status.tone() + "\" data-change=\"");
-        html.raw(status.change() + "\" data-runs=\"" + status.runs() + "\">\n");
+        html.raw(status.revision() + "\" data-runs=\"" + status.reportCount() + "\">\n");
         html.write("<h1 id=\"headline\" role=\"status\">%s</h1>", status.headline());
         html.raw("\n<p id=\"details\">");
         html.text(status.details());
         html.raw("</p>\n<div id=\"problems\">");
-        html.raw(problems(status.problems()));
+        html.raw(renderProblems(status.problems()));
         html.raw("</div>\n</header>\n<iframe id=\"run\" title=\"The last run\" src=\"run\"");
-        html.raw(status.runs() == 0 ? " hidden" : "");
+        html.raw(status.reportCount() == 0 ? " hidden" : "");
         html.raw("></iframe>\n");
     }
 
     /// Renders each problem with its position, its source line and a marker under the column.
-    private static String problems(List<Problem> problems) {
-        var html = Html.part();
+    private static String renderProblems(List<Problem> problems) {
+        var html = Html.fragment();
         for (var problem : problems) {
             var lines = problem.withExcerpt().split("\n", 2);
             html.raw("<pre>");
@@ -49,13 +49,13 @@ record WatchPage(WatchStatus status) {
     /// The status as JSON, with which the page's script updates the header.
     byte[] json() {
         return new JsonObject()
-                .with("change", status.change())
-                .with("runs", status.runs())
+                .with("change", status.revision())
+                .with("runs", status.reportCount())
                 .with("tone", status.tone())
                 .with("headline", status.headline())
                 .with("details", status.details())
-                .with("problems", problems(status.problems()))
-                .line()
+                .with("problems", renderProblems(status.problems()))
+                .toCompactJson()
                 .getBytes(StandardCharsets.UTF_8);
     }
 }

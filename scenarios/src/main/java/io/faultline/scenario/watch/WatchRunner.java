@@ -29,48 +29,48 @@ final class WatchRunner implements AutoCloseable {
 
     /// How long to wait for a cancelled run to end. User code may never stop; the next run then
     /// starts alongside it.
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(3);
 
     /// The long-poll timeouts: when idle, and while a run reports progress.
-    private static final Duration LONG = Duration.ofSeconds(25);
+    private static final Duration IDLE_POLL_TIMEOUT = Duration.ofSeconds(25);
 
-    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration RUNNING_POLL_TIMEOUT = Duration.ofMillis(500);
 
-    private static final String NEUTRAL = "neutral";
+    private static final String NEUTRAL_TONE = "neutral";
     private static final int PERCENT = 100;
 
-    private final WatchedScenario subject;
-    private final FileSavePoller saves;
+    private final WatchedScenario watchedScenario;
+    private final FileSavePoller savePoller;
     private final Path folder;
     private final String version;
-    private final Consumer<String> said;
+    private final Consumer<String> messageListener;
 
     private WatchStatus status =
-            new WatchStatus(0, 0, NEUTRAL, "Nothing has run yet", "", List.of());
-    private Thread newest = Thread.ofPlatform().unstarted(() -> {});
-    private Optional<Attempt> running = Optional.empty();
+            new WatchStatus(0, 0, NEUTRAL_TONE, "Nothing has run yet", "", List.of());
+    private Thread newestThread = Thread.ofPlatform().unstarted(() -> {});
+    private Optional<Attempt> activeAttempt = Optional.empty();
 
     /// @param folder the directory for the report of the latest run
     /// @param version the Faultline version
-    /// @param said receives a line about each run
+    /// @param messageListener receives a line about each run
     WatchRunner(
-            WatchedScenario subject,
-            FileSavePoller saves,
+            WatchedScenario watchedScenario,
+            FileSavePoller savePoller,
             Path folder,
             String version,
-            Consumer<String> said) {
-        this.subject = subject;
-        this.saves = saves;
+            Consumer<String> messageListener) {
+        this.watchedScenario = watchedScenario;
+        this.savePoller = savePoller;
         this.folder = folder;
         this.version = version;
-        this.said = said;
+        this.messageListener = messageListener;
     }
 
     /// Starts a run of the saved scenario, cancelling the run in progress.
-    synchronized void begin() {
-        giveUp();
-        var before = newest;
-        newest =
+    synchronized void startRun() {
+        cancelRun();
+        var before = newestThread;
+        newestThread =
                 Thread.ofPlatform()
                         .daemon()
                         .name("run")
@@ -78,12 +78,12 @@ final class WatchRunner implements AutoCloseable {
                             await(before);
                             run();
                         });
-        newest.start();
+        newestThread.start();
     }
 
-    private synchronized void giveUp() {
-        running.ifPresent(Attempt::interrupt);
-        running = Optional.empty();
+    private synchronized void cancelRun() {
+        activeAttempt.ifPresent(Attempt::interrupt);
+        activeAttempt = Optional.empty();
     }
 
     /// Cancels the run in progress.
@@ -91,9 +91,9 @@ final class WatchRunner implements AutoCloseable {
     public void close() {
         Thread last;
         synchronized (this) {
-            giveUp();
-            last = newest;
-            newest = Thread.currentThread(); // so that no run thread is the newest
+            cancelRun();
+            last = newestThread;
+            newestThread = Thread.currentThread(); // so that no run thread is the newest
         }
         await(last);
     }
@@ -101,7 +101,7 @@ final class WatchRunner implements AutoCloseable {
     private static void await(Thread thread) {
         try {
             if (thread.isAlive()) {
-                thread.join(PATIENCE);
+                thread.join(CANCEL_TIMEOUT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -109,11 +109,11 @@ final class WatchRunner implements AutoCloseable {
     }
 
     private synchronized boolean isNewest() {
-        return Thread.currentThread() == newest;
+        return Thread.currentThread() == newestThread;
     }
 
     /// Updates the status, or throws [CancellationException] if a newer run has started.
-    private void change(Step step) {
+    private void updateStatus(Step step) {
         synchronized (this) {
             if (!isNewest()) {
                 throw new CancellationException();
@@ -131,11 +131,12 @@ final class WatchRunner implements AutoCloseable {
     private void run() {
         long start = System.nanoTime();
         try {
-            change(before -> before.then(NEUTRAL, "Reading " + subject.file(), "", List.of()));
-            var source = subject.source().get();
-            WatchedScenario.named(source).ifPresent(saves::beside);
-            var written = subject.reading().apply(source);
-            finish(written, subject.scenario(written), start);
+            updateStatus(before ->
+                    before.next(NEUTRAL_TONE, "Reading " + watchedScenario.file(), "", List.of()));
+            var source = watchedScenario.source().get();
+            WatchedScenario.referencedFiles(source).ifPresent(savePoller::watchAdditionalFiles);
+            var written = watchedScenario.parser().apply(source);
+            runAndPublish(written, watchedScenario.scenario(written), start);
         } catch (CancellationException _) {
             // A newer run has replaced this one.
         } catch (ScenarioException e) {
@@ -143,18 +144,21 @@ final class WatchRunner implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             fail(
                     "The run failed with an exception",
-                    List.of(new Problem(subject.file().toString(), 0, 0, e.toString(), "")));
+                    List.of(
+                            new Problem(
+                                    watchedScenario.file().toString(), 0, 0, e.toString(), "")));
         }
     }
 
-    private void finish(ParsedScenario written, Scenario scenario, long start) {
+    private void runAndPublish(ParsedScenario written, Scenario scenario, long start) {
         var attempt = new Attempt(scenario, start);
-        change(before -> {
-            running = Optional.of(attempt);
-            return before.then(NEUTRAL, "Running " + scenario.name(), "", List.of());
+        updateStatus(before -> {
+            activeAttempt = Optional.of(attempt);
+            return before.next(NEUTRAL_TONE, "Running " + scenario.name(), "", List.of());
         });
-        SimulationRunner.of(scenario).expectSeries();
-        var run = Run.of(scenario, subject.replay().apply(scenario), version, attempt);
+        SimulationRunner.of(scenario).expectManyRuns();
+        var run =
+                Run.of(scenario, watchedScenario.replayCommand().apply(scenario), version, attempt);
         try {
             new HtmlReport().write(run.result(), folder);
         } catch (IOException e) {
@@ -171,20 +175,23 @@ final class WatchRunner implements AutoCloseable {
                                 run.falseStart()
                                         .map(it ->
                                                 written.places()
-                                                        .near("programs." + it.program() + ".main")
-                                                        .problem(it.sentence())))
+                                                        .nearestPosition(
+                                                                "programs."
+                                                                        + it.program()
+                                                                        + ".main")
+                                                        .problem(it.description())))
                         .stream()
                         .toList();
-        change(before -> {
-            running = Optional.empty();
-            return before.withPage(
+        updateStatus(before -> {
+            activeAttempt = Optional.empty();
+            return before.nextWithReport(
                     Kind.name(run.result().verdict().answer()),
                     headline,
                     "seed " + scenario.seed() + ", in " + took,
                     problems);
         });
-        said.accept(headline + " (" + took + ")");
-        problems.forEach(problem -> said.accept(problem.withExcerpt()));
+        messageListener.accept(headline + " (" + took + ")");
+        problems.forEach(problem -> messageListener.accept(problem.withExcerpt()));
     }
 
     private static Problem problem(Scenario scenario, String message) {
@@ -193,15 +200,15 @@ final class WatchRunner implements AutoCloseable {
 
     private void fail(String headline, List<Problem> problems) {
         try {
-            change(before -> {
-                running = Optional.empty();
-                return before.then(
+            updateStatus(before -> {
+                activeAttempt = Optional.empty();
+                return before.next(
                         "violated",
                         headline,
-                        before.runs() > 0 ? "the previous run is shown below" : "",
+                        before.reportCount() > 0 ? "the previous run is shown below" : "",
                         problems);
             });
-            problems.forEach(problem -> said.accept(problem.withExcerpt()));
+            problems.forEach(problem -> messageListener.accept(problem.withExcerpt()));
         } catch (CancellationException _) {
             // A newer run has replaced this one.
         }
@@ -209,15 +216,18 @@ final class WatchRunner implements AutoCloseable {
 
     /// The current status, with the progress of the active run.
     synchronized WatchStatus status() {
-        return running.map(attempt -> status.with(attempt.progress())).orElse(status);
+        return activeAttempt.map(attempt -> status.withProgress(attempt.progress())).orElse(status);
     }
 
     /// Waits for a status newer than `change`, or for a timeout. The timeout is short during a run,
     /// so that the page shows progress.
     synchronized WatchStatus after(long change) throws InterruptedException {
-        long end = System.nanoTime() + (running.isPresent() ? SHORT : LONG).toNanos();
+        long end =
+                System.nanoTime()
+                        + (activeAttempt.isPresent() ? RUNNING_POLL_TIMEOUT : IDLE_POLL_TIMEOUT)
+                                .toNanos();
         long left = end - System.nanoTime();
-        while (status.change() == change && left > 0) {
+        while (status.revision() == change && left > 0) {
             wait(Math.ceilDiv(left, 1_000_000));
             left = end - System.nanoTime();
         }
@@ -226,22 +236,22 @@ final class WatchRunner implements AutoCloseable {
 
     /// A cancellable run.
     private static final class Attempt implements Run.Watcher {
-        private final long end;
-        private final long start;
+        private final long virtualEndNanos;
+        private final long realStartNanos;
         private Optional<SimulationHandle> simulation = Optional.empty();
         private boolean isOver;
-        private boolean isGivenUp;
+        private boolean isCancelled;
 
-        Attempt(Scenario scenario, long start) {
-            this.end = Math.max(1, scenario.phases().end().nanos());
-            this.start = start;
+        Attempt(Scenario scenario, long realStartNanos) {
+            this.virtualEndNanos = Math.max(1, scenario.phases().end().nanos());
+            this.realStartNanos = realStartNanos;
         }
 
         @Override
         public void runs(SimulationHandle begun) {
             synchronized (this) {
                 simulation = Optional.of(begun);
-                if (isGivenUp) {
+                if (isCancelled) {
                     begun.interrupt();
                 }
             }
@@ -252,14 +262,14 @@ final class WatchRunner implements AutoCloseable {
         public void judges() {
             synchronized (this) {
                 isOver = true;
-                if (isGivenUp) {
+                if (isCancelled) {
                     throw new CancellationException();
                 }
             }
         }
 
         synchronized void interrupt() {
-            isGivenUp = true;
+            isCancelled = true;
             if (isOver) {
                 return;
             }
@@ -271,7 +281,9 @@ final class WatchRunner implements AutoCloseable {
         }
 
         synchronized String progress() {
-            var seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / 1e9);
+            var seconds =
+                    String.format(
+                            Locale.ROOT, "%.1f s", (System.nanoTime() - realStartNanos) / 1e9);
             if (isOver) {
                 return "checking, after " + seconds;
             }
@@ -281,8 +293,9 @@ final class WatchRunner implements AutoCloseable {
                             .map(now ->
                                     "%s %% of %s s of virtual time, after "
                                             .formatted(
-                                                    PERCENT * now.nanos() / end,
-                                                    Quantity.count(end / 1_000_000_000)))
+                                                    PERCENT * now.nanos() / virtualEndNanos,
+                                                    Quantity.count(
+                                                            virtualEndNanos / 1_000_000_000)))
                             .orElse("")
                     + seconds;
         }

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 /// [WatchRunner] and [LoopbackHttpServer].
 public final class WatchSession implements AutoCloseable {
 
-    private static final String RUN = "report.html";
+    private static final String REPORT_FILE = "report.html";
 
     private final Path folder;
-    private final FileSavePoller saves;
-    private final WatchRunner reruns;
+    private final FileSavePoller savePoller;
+    private final WatchRunner runner;
     private final LoopbackHttpServer server;
 
     /// Starts the server and a first run.
@@ -32,35 +32,42 @@ public final class WatchSession implements AutoCloseable {
     public WatchSession(WatchedScenario subject, int port, String version, Consumer<String> said)
             throws IOException {
         folder = Files.createTempDirectory("faultline-watch-");
-        saves = new FileSavePoller(subject.file());
-        reruns = new WatchRunner(subject, saves, folder, version, said);
+        savePoller = new FileSavePoller(subject.file());
+        runner = new WatchRunner(subject, savePoller, folder, version, said);
         try {
             server =
                     new LoopbackHttpServer(
-                            port, Map.of("/", _ -> page(), "/now", this::now, "/run", _ -> run()));
+                            port,
+                            Map.of(
+                                    "/",
+                                    _ -> livePage(),
+                                    "/now",
+                                    this::statusResponse,
+                                    "/run",
+                                    _ -> latestReport()));
         } catch (IOException e) {
             Files.delete(folder);
             throw e;
         }
-        reruns.begin();
+        runner.startRun();
     }
 
-    private Content page() {
-        return Content.html(new WatchPage(reruns.status()).html());
+    private Content livePage() {
+        return Content.html(new WatchPage(runner.status()).html());
     }
 
     /// @param query `after=` followed by the last status version that the browser has seen
-    private Content now(String query) throws InterruptedException {
+    private Content statusResponse(String query) throws InterruptedException {
         var change =
                 Optional.of(query.replaceFirst("^after=", ""))
                         .filter(it -> it.matches("\\d{1,18}"));
         var status =
-                change.isEmpty() ? reruns.status() : reruns.after(Long.parseLong(change.get()));
+                change.isEmpty() ? runner.status() : runner.after(Long.parseLong(change.get()));
         return new Content("application/json", new WatchPage(status).json());
     }
 
-    private Content run() throws IOException {
-        var page = folder.resolve(RUN);
+    private Content latestReport() throws IOException {
+        var page = folder.resolve(REPORT_FILE);
         return Files.exists(page)
                 ? new Content("text/html; charset=utf-8", Files.readAllBytes(page))
                 : Content.html(Html.page("No run yet", Optional.empty(), _ -> {}));
@@ -72,18 +79,18 @@ public final class WatchSession implements AutoCloseable {
     }
 
     /// Polls the files once, and starts a new run if one was saved.
-    public void look() {
-        if (saves.look()) {
-            reruns.begin();
+    public void poll() {
+        if (savePoller.poll()) {
+            runner.startRun();
         }
     }
 
     @Override
     public void close() {
         server.close();
-        reruns.close();
+        runner.close();
         try {
-            Files.deleteIfExists(folder.resolve(RUN));
+            Files.deleteIfExists(folder.resolve(REPORT_FILE));
             Files.delete(folder);
         } catch (IOException _) {
             // A run that has not stopped may still write there. The OS cleans up temporary files.

@@ -23,17 +23,17 @@ import java.util.stream.Stream;
 ///
 /// @param file the scenario file
 /// @param source reads the file's current text
-/// @param reading parses that text
+/// @param parser parses that text
 /// @param seed overrides the scenario's seed, if present
-/// @param replay gives the command that reproduces a run
+/// @param replayCommand gives the command that reproduces a run
 public record WatchedScenario(
         Path file,
         Supplier<Source> source,
-        Function<Source, ParsedScenario> reading,
+        Function<Source, ParsedScenario> parser,
         Optional<Long> seed,
-        Function<Scenario, String> replay) {
+        Function<Scenario, String> replayCommand) {
 
-    private static final String JAVA = ".java";
+    private static final String JAVA_SUFFIX = ".java";
 
     Scenario scenario(ParsedScenario written) {
         return seed.map(written.scenario()::withSeed).orElseGet(written::scenario).drawn();
@@ -43,7 +43,7 @@ public record WatchedScenario(
     /// program sources, plus the Java files next to such sources.
     ///
     /// @return empty if the scenario is not a valid YAML mapping
-    static Optional<List<Path>> named(Source source) {
+    static Optional<List<Path>> referencedFiles(Source source) {
         var folder = source.folder().orElse(Path.of(""));
         return YamlReader.read(source.name(), source.text(), new Problems())
                 .filter(Mapping.class::isInstance)
@@ -51,7 +51,7 @@ public record WatchedScenario(
                         SettingLocations.of((Mapping) whole)
                                 .texts()
                                 .flatMap(text -> file(folder, text).stream())
-                                .flatMap(WatchedScenario::withOthers)
+                                .flatMap(WatchedScenario::withSiblingSources)
                                 .distinct()
                                 .sorted()
                                 .toList());
@@ -67,13 +67,13 @@ public record WatchedScenario(
         }
     }
 
-    private static Stream<Path> withOthers(Path file) {
-        if (!file.toString().endsWith(JAVA)) {
+    private static Stream<Path> withSiblingSources(Path file) {
+        if (!file.toString().endsWith(JAVA_SUFFIX)) {
             return Stream.of(file);
         }
         var folder = file.toAbsolutePath().getParent();
         try (var beside = Files.list(folder)) {
-            return beside.filter(it -> it.toString().endsWith(JAVA)).toList().stream();
+            return beside.filter(it -> it.toString().endsWith(JAVA_SUFFIX)).toList().stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,11 +12,11 @@ import java.util.concurrent.SynchronousQueue;
 /// standard input, executes one job at a time, and writes progress and results to standard output.
 final class JobMain {
 
-    private static final Duration PERIOD = Duration.ofMillis(200);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
 
-    private final WorkerSerialization.Out answers;
+    private final WorkerSerialization.Out toParent;
     private final SynchronousQueue<WorkerJob<?>> jobs = new SynchronousQueue<>();
-    private volatile SimulationHandle running;
+    private volatile SimulationHandle runningSimulation;
 
     /// Applies to the whole job, which may repeat its simulation.
     private volatile boolean isInterrupted;
@@ -33,80 +33,80 @@ final class JobMain {
 
     /// The result of a job: a value or an exception.
     ///
-    /// @param isLast whether the JVM should get no more jobs
-    record Done(Object what, boolean isThrown, boolean isLast) {
+    /// @param isLastJob whether the JVM should get no more jobs
+    record Done(Object outcome, boolean isThrown, boolean isLastJob) {
 
         @SuppressWarnings("unchecked") // The parent knows the result type of its job.
         <T> T value() {
             if (isThrown) {
-                throw (RuntimeException) what;
+                throw (RuntimeException) outcome;
             }
-            return (T) what;
+            return (T) outcome;
         }
     }
 
-    private JobMain(WorkerSerialization.Out answers) {
-        this.answers = answers;
+    private JobMain(WorkerSerialization.Out toParent) {
+        this.toParent = toParent;
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
         var out = new FileOutputStream(FileDescriptor.out);
         System.setOut(System.err); // Other output must not corrupt the stream of results.
-        var answers = WorkerSerialization.to(new BufferedOutputStream(out));
+        var answers = WorkerSerialization.openOutput(new BufferedOutputStream(out));
         answers.flush();
         // Ctrl-C and timeout(1) signal a whole process group. The parent JVM interrupts the job,
         // and ends this JVM by closing its input.
         SignalHandlers.handle("INT", () -> {});
         SignalHandlers.handle("TERM", () -> {});
         var main = new JobMain(answers);
-        start("jobs", main::listen);
-        start("progress", main::report);
+        startThread("jobs", main::readParentMessages);
+        startThread("progress", main::reportProgressPeriodically);
         while (true) {
-            main.work(main.jobs.take());
+            main.executeJob(main.jobs.take());
         }
     }
 
     /// Starts a real OS thread. Where the JDK runs in virtual time, thread builders create a
     /// different kind of thread, which must not contend with programs for a monitor.
-    private static void start(String name, Runnable task) {
+    private static void startThread(String name, Runnable task) {
         var thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void work(WorkerJob<?> job) throws IOException {
+    private void executeJob(WorkerJob<?> job) throws IOException {
         Done done;
         try {
-            done = new Done(job.run(this::watch), false, job.hasSpentJvm());
+            done = new Done(job.run(this::watch), false, job.requiresJvmReplacement());
         } catch (RuntimeException | Error e) {
-            done = new Done(WorkerSerialization.sendable(e), true, true);
+            done = new Done(WorkerSerialization.toSendable(e), true, true);
         }
         synchronized (this) { // No progress may be sent after the result.
-            running = null;
-            answers.send(Finished.NOW);
-            answers.send(done);
+            runningSimulation = null;
+            toParent.send(Finished.NOW);
+            toParent.send(done);
         }
     }
 
     private void watch(SimulationHandle simulation) {
-        running = simulation;
+        runningSimulation = simulation;
         if (isInterrupted) {
             simulation.interrupt();
         }
-        sayHowFar();
+        sendProgress();
     }
 
     /// Reads the parent JVM's messages, and exits when the parent closes the stream.
-    private void listen() {
-        try (var in = WorkerSerialization.from(new BufferedInputStream(System.in))) {
+    private void readParentMessages() {
+        try (var in = WorkerSerialization.openInput(new BufferedInputStream(System.in))) {
             while (true) {
                 var said = in.readObject();
                 if (said instanceof WorkerJob<?> job) {
                     isInterrupted = false;
                     jobs.put(job);
-                } else if (running != null) {
+                } else if (runningSimulation != null) {
                     isInterrupted = true;
-                    if (running instanceof SimulationHandle simulation) {
+                    if (runningSimulation instanceof SimulationHandle simulation) {
                         simulation.interrupt();
                     }
                 }
@@ -116,21 +116,21 @@ final class JobMain {
         }
     }
 
-    private void report() {
+    private void reportProgressPeriodically() {
         try {
             while (true) {
-                Thread.sleep(PERIOD);
-                sayHowFar();
+                Thread.sleep(PROGRESS_INTERVAL);
+                sendProgress();
             }
         } catch (InterruptedException e) {
             // Only JVM shutdown interrupts this thread.
         }
     }
 
-    private synchronized void sayHowFar() {
+    private synchronized void sendProgress() {
         try {
-            if (running != null) {
-                answers.send(running.progress());
+            if (runningSimulation != null) {
+                toParent.send(runningSimulation.progress());
             }
         } catch (IOException e) {
             System.exit(0); // The parent has exited.

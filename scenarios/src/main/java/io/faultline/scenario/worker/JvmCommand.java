@@ -29,12 +29,12 @@ public record JvmCommand(Path java, List<String> options) {
         return new JvmCommand(Path.of(System.getProperty("java.home"), "bin", "java"), options);
     }
 
-    public JvmCommand and(List<String> more) {
+    public JvmCommand withOptions(List<String> more) {
         return new JvmCommand(java, Stream.concat(options.stream(), more.stream()).toList());
     }
 
     /// The command line, without a main class.
-    public List<String> words() {
+    public List<String> commandLine() {
         return Stream.of(List.of(java.toString()), options, List.of("-cp", classPath()))
                 .flatMap(List::stream)
                 .toList();

@@ -11,7 +11,7 @@ import java.util.Map;
 public final class SignalHandlers {
 
     /// A shell's exit code for a signal is this plus the signal's number.
-    private static final int SIGNALLED = 128;
+    private static final int SIGNAL_EXIT_BASE = 128;
 
     private SignalHandlers() {}
 
@@ -19,14 +19,14 @@ public final class SignalHandlers {
     /// the shutdown that the first one began.
     ///
     /// @param last runs just before the JVM halts
-    public static void haltNext(Runnable last) {
+    public static void haltOnNextSignal(Runnable last) {
         Map.of("INT", 2, "TERM", 15)
                 .forEach((name, number) ->
                         handle(
                                 name,
                                 () -> {
                                     last.run();
-                                    Runtime.getRuntime().halt(SIGNALLED + number);
+                                    Runtime.getRuntime().halt(SIGNAL_EXIT_BASE + number);
                                 }));
     }
 

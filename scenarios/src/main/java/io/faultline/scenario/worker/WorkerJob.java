@@ -14,7 +14,7 @@ public interface WorkerJob<T> {
     T run(Consumer<SimulationHandle> watcher);
 
     /// Whether the JVM that has just done this job should be replaced. Called in that JVM.
-    default boolean hasSpentJvm() {
+    default boolean requiresJvmReplacement() {
         return false;
     }
 }

@@ -27,49 +27,53 @@ import java.util.stream.Stream;
 final class WorkerJvm implements AutoCloseable {
 
     /// The number of standard error lines to quote if the worker exits unexpectedly.
-    private static final int QUOTED = 20;
+    private static final int MAX_STDERR_LINES = 20;
 
     /// How long to wait for a failed worker to exit, in seconds.
-    private static final int ENDS_WITHIN = 2;
+    private static final int EXIT_TIMEOUT_SECONDS = 2;
 
     /// The exit code of a process killed by SIGKILL.
-    private static final int KILLED = 137;
+    private static final int SIGKILL_EXIT_CODE = 137;
 
     /// An exit code above this means that a signal ended the process.
-    private static final int SIGNALLED = 128;
+    private static final int SIGNAL_EXIT_BASE = 128;
 
     /// How long a job has to stop after an interrupt, in seconds. A simulation stops between
     /// events, and the start-up of a framework can be one event. A killed worker leaves no logs.
-    private static final int STOPS_WITHIN = 25;
+    private static final int STOP_TIMEOUT_SECONDS = 25;
 
     /// Precedes a command. The files that a worker creates belong to simulated hosts.
-    private static final List<String> WITH_FIXED_UMASK =
+    private static final List<String> UMASK_COMMAND_PREFIX =
             List.of("/bin/sh", "-c", "umask 022; exec \"$@\"", "sh");
 
     private final Process process;
-    private final WorkerSerialization.Out jobs;
-    private final WorkerSerialization.In answers;
-    private final Deque<String> complaints = new ArrayDeque<>();
-    private final Thread listener;
+    private final WorkerSerialization.Out toWorker;
+    private final WorkerSerialization.In fromWorker;
+    private final Deque<String> stderrTail = new ArrayDeque<>();
+    private final Thread stderrReader;
     private boolean isNew = true;
 
     /// Starts a worker JVM.
     WorkerJvm(JvmCommand jvm) throws IOException {
-        var command = new ArrayList<>(File.separatorChar == '/' ? WITH_FIXED_UMASK : List.of());
-        command.addAll(jvm.words());
+        var command = new ArrayList<>(File.separatorChar == '/' ? UMASK_COMMAND_PREFIX : List.of());
+        command.addAll(jvm.commandLine());
         command.add(JobMain.class.getName());
         var builder = new ProcessBuilder(command);
         if (namesSurviveUtf8(command)) {
             builder.environment().put("LC_ALL", "C.UTF-8");
         }
         process = builder.start();
-        listener = Thread.ofPlatform().daemon().name("complaints").start(this::listen);
+        stderrReader = Thread.ofPlatform().daemon().name("complaints").start(this::readStderr);
         try {
-            jobs = WorkerSerialization.to(new BufferedOutputStream(process.getOutputStream()));
-            jobs.flush();
-            answers = WorkerSerialization.from(new BufferedInputStream(process.getInputStream()));
+            toWorker =
+                    WorkerSerialization.openOutput(
+                            new BufferedOutputStream(process.getOutputStream()));
+            toWorker.flush();
+            fromWorker =
+                    WorkerSerialization.openInput(
+                            new BufferedInputStream(process.getInputStream()));
         } catch (IOException e) {
-            throw lost(e);
+            throw lostJvmException(e);
         }
     }
 
@@ -82,15 +86,15 @@ final class WorkerJvm implements AutoCloseable {
                         .canEncode(command + System.getProperty("user.dir"));
     }
 
-    private void listen() {
+    private void readStderr() {
         try (var lines =
                 new BufferedReader(
                         new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8))) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                synchronized (complaints) {
-                    complaints.add(line);
-                    if (complaints.size() > QUOTED) {
-                        complaints.remove();
+                synchronized (stderrTail) {
+                    stderrTail.add(line);
+                    if (stderrTail.size() > MAX_STDERR_LINES) {
+                        stderrTail.remove();
                     }
                 }
             }
@@ -106,9 +110,9 @@ final class WorkerJvm implements AutoCloseable {
         isNew = false;
         Remote running = null;
         try {
-            jobs.send(job);
+            toWorker.send(job);
             while (true) {
-                var said = answers.readObject();
+                var said = fromWorker.readObject();
                 if (said instanceof Done done) {
                     return done;
                 }
@@ -127,7 +131,7 @@ final class WorkerJvm implements AutoCloseable {
             if (running != null && running.isInterrupted) {
                 throw new AbandonedJobException(e);
             }
-            throw lost(e);
+            throw lostJvmException(e);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
                     "the worker JVM sent a class that this JVM cannot load", e);
@@ -144,18 +148,18 @@ final class WorkerJvm implements AutoCloseable {
         return process.isAlive();
     }
 
-    private LostJvmException lost(IOException cause) {
+    private LostJvmException lostJvmException(IOException cause) {
         try {
             // The worker is either about to exit, or has violated the protocol.
-            boolean hasEnded = process.waitFor(ENDS_WITHIN, TimeUnit.SECONDS);
+            boolean hasEnded = process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             process.destroyForcibly();
             int code = process.waitFor();
-            listener.join();
-            synchronized (complaints) {
+            stderrReader.join();
+            synchronized (stderrTail) {
                 return new LostJvmException(
-                        hasEnded ? ended(code) : "sent data that is not a result",
-                        hasEnded && code > SIGNALLED,
-                        List.copyOf(complaints),
+                        hasEnded ? describeExit(code) : "sent data that is not a result",
+                        hasEnded && code > SIGNAL_EXIT_BASE,
+                        List.copyOf(stderrTail),
                         cause);
             }
         } catch (InterruptedException e) {
@@ -164,10 +168,10 @@ final class WorkerJvm implements AutoCloseable {
         }
     }
 
-    private static String ended(int code) {
+    private static String describeExit(int code) {
         return "exited with code "
                 + code
-                + (code == KILLED
+                + (code == SIGKILL_EXIT_CODE
                         ? ": it was killed, possibly by the operating system for lack of memory"
                         : "");
     }
@@ -211,14 +215,14 @@ final class WorkerJvm implements AutoCloseable {
                 return;
             }
             isInterrupted = true;
-            CompletableFuture.delayedExecutor(STOPS_WITHIN, TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> {
                         if (!isFinished) {
                             process.destroyForcibly();
                         }
                     });
             try {
-                jobs.send(JobMain.Interrupt.NOW);
+                toWorker.send(JobMain.Interrupt.NOW);
             } catch (IOException e) {
                 // The worker has exited, and so has the simulation.
             }

@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 public final class WorkerJvmPool {
 
     /// The maximum number of attempts for a job whose worker is killed each time.
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final Supplier<JvmCommand> command;
-    private final Deque<WorkerJvm> idle = new ArrayDeque<>();
+    private final Deque<WorkerJvm> idleWorkers = new ArrayDeque<>();
 
     /// @param command is asked at each start of a worker
     public WorkerJvmPool(Supplier<JvmCommand> command) {
@@ -40,13 +40,13 @@ public final class WorkerJvmPool {
             Predicate<T> isOver,
             Predicate<T> isShort) {
         for (int attempt = 1; ; attempt++) {
-            var jvm = take();
+            var jvm = acquireWorker();
             boolean isNew = jvm.isNew();
             boolean isFree = false;
             try {
                 var done = jvm.run(job, watcher);
                 T value = done.value();
-                isFree = !done.isLast() && isOver.test(value) && !isShort.test(value);
+                isFree = !done.isLastJob() && isOver.test(value) && !isShort.test(value);
                 if (isNew || !isShort.test(value)) {
                     return value;
                 }
@@ -55,13 +55,13 @@ public final class WorkerJvmPool {
                     throw spoiled;
                 }
             } catch (LostJvmException lost) {
-                if (!lost.wasKilled() || attempt >= ATTEMPTS) {
+                if (!lost.wasKilled() || attempt >= MAX_ATTEMPTS) {
                     throw lost;
                 }
             } finally {
                 if (isFree) {
-                    synchronized (idle) {
-                        idle.push(jvm);
+                    synchronized (idleWorkers) {
+                        idleWorkers.push(jvm);
                     }
                 } else {
                     jvm.close();
@@ -73,14 +73,14 @@ public final class WorkerJvmPool {
     /// Runs a job in a dedicated JVM, without a retry if that JVM is killed.
     public static <T> T runOnce(
             JvmCommand command, WorkerJob<T> job, Consumer<SimulationHandle> watcher) {
-        try (var jvm = new WorkerJvmPool(() -> command).take()) {
+        try (var jvm = new WorkerJvmPool(() -> command).acquireWorker()) {
             return jvm.run(job, watcher).value();
         }
     }
 
     /// Runs a job in a dedicated JVM, and waits until that has exited.
     public static void runToExit(JvmCommand command, WorkerJob<?> job) {
-        var jvm = new WorkerJvmPool(() -> command).take();
+        var jvm = new WorkerJvmPool(() -> command).acquireWorker();
         try (jvm) {
             jvm.run(job, _ -> {}).value();
         }
@@ -88,14 +88,14 @@ public final class WorkerJvmPool {
     }
 
     /// A pool with the same command and no JVM yet.
-    public WorkerJvmPool fresh() {
+    public WorkerJvmPool emptyCopy() {
         return new WorkerJvmPool(command);
     }
 
-    private WorkerJvm take() {
-        synchronized (idle) {
-            while (!idle.isEmpty()) {
-                var jvm = idle.pop();
+    private WorkerJvm acquireWorker() {
+        synchronized (idleWorkers) {
+            while (!idleWorkers.isEmpty()) {
+                var jvm = idleWorkers.pop();
                 if (jvm.isAlive()) {
                     return jvm;
                 }

@@ -34,12 +34,12 @@ final class WorkerSerialization {
     private WorkerSerialization() {}
 
     /// Opens a stream that writes values for another JVM.
-    static Out to(OutputStream stream) throws IOException {
+    static Out openOutput(OutputStream stream) throws IOException {
         return new Out(stream);
     }
 
     /// Opens a stream that reads values from another JVM.
-    static In from(InputStream stream) throws IOException {
+    static In openInput(InputStream stream) throws IOException {
         return new In(stream);
     }
 
@@ -81,18 +81,18 @@ final class WorkerSerialization {
 
         @Override
         protected Object resolveObject(Object value) {
-            return value instanceof Sent sent ? sent.received() : value;
+            return value instanceof Sent sent ? sent.resolve() : value;
         }
     }
 
     /// A serialisation proxy.
     private sealed interface Sent extends Serializable {
-        Object received();
+        Object resolve();
     }
 
     private record Maybe(Object value) implements Sent {
         @Override
-        public Object received() {
+        public Object resolve() {
             return Optional.ofNullable(value);
         }
     }
@@ -147,7 +147,7 @@ final class WorkerSerialization {
         }
 
         @Override
-        public Object received() {
+        public Object resolve() {
             try {
                 var loader = Thread.currentThread().getContextClassLoader();
                 return SHAPES.get(Class.forName(type, false, loader))
@@ -212,7 +212,7 @@ final class WorkerSerialization {
         }
 
         @Override
-        public Object received() {
+        public Object resolve() {
             return trace;
         }
     }
@@ -229,18 +229,18 @@ final class WorkerSerialization {
                     broken.event(),
                     broken.seed(),
                     broken.getMessage(),
-                    sendable(cause));
+                    toSendable(cause));
         }
 
         @Override
-        public Object received() {
+        public Object resolve() {
             return new SimulationException(message, new SimTime(time), event, seed, cause);
         }
     }
 
     /// Converts an exception for sending. Keeps the types that the receiver handles specially, and
     /// wraps all others.
-    static RuntimeException sendable(Throwable thrown) {
+    static RuntimeException toSendable(Throwable thrown) {
         return switch (thrown) {
             case UnsupportedInSimulation refusal -> refusal;
             case TaintedJvmException spoiled -> spoiled;

@@ -35,7 +35,7 @@ class CpuCalibrationTest {
                         charged * MILLISECOND);
 
         var note =
-                CpuCalibration.uncharged(
+                CpuCalibration.unchargedCpuWarning(
                         List.of(new CpuUsage("web", 0, List.of(requests), List.of())));
 
         assertThat(note.map(it -> it.substring(0, it.indexOf(" of real time"))))

@@ -28,7 +28,8 @@ import java.util.stream.LongStream;
 
 class CampaignTest {
 
-    private static final List<String> SUSPECTS = List.of("1100ms", "1600ms", "2600ms", "4s");
+    private static final List<String> SUSPICION_TIMEOUTS =
+            List.of("1100ms", "1600ms", "2600ms", "4s");
 
     @TempDir private Path folder;
 
@@ -36,48 +37,48 @@ class CampaignTest {
     /// after each round, and asks for twice as many seeds of each of the others.
     private static final class Halving implements Planner {
         private final List<String> cells =
-                SUSPECTS.stream()
+                SUSPICION_TIMEOUTS.stream()
                         .map(suspect -> Map.of("protocol.detector.suspect", suspect))
                         .map(values -> ScenarioWriter.write(Lossy.scenario(values)))
                         .toList();
-        private final Map<Integer, Long> violated = new TreeMap<>();
-        private List<Integer> left = IntStream.range(0, cells.size()).boxed().toList();
-        private long from = 1;
-        private long many = 4;
+        private final Map<Integer, Long> violationsByCell = new TreeMap<>();
+        private List<Integer> remainingCells = IntStream.range(0, cells.size()).boxed().toList();
+        private long nextSeed = 1;
+        private long seedsPerRound = 4;
         private boolean isBegun;
 
         @Override
-        public Iterable<Task> next() {
+        public Iterable<Task> nextRound() {
             if (isBegun) {
-                left =
-                        left.stream()
-                                .sorted(Comparator.comparing(this::violated))
-                                .limit(left.size() / 2)
+                remainingCells =
+                        remainingCells.stream()
+                                .sorted(Comparator.comparing(this::violationsByCell))
+                                .limit(remainingCells.size() / 2)
                                 .sorted()
                                 .toList();
-                from += many;
-                many *= 2;
+                nextSeed += seedsPerRound;
+                seedsPerRound *= 2;
             }
             isBegun = true;
-            return left.size() == 1
+            return remainingCells.size() == 1
                     ? List.of()
-                    : left.stream().flatMap(cell -> tasks(cell).stream()).toList();
+                    : remainingCells.stream().flatMap(cell -> tasks(cell).stream()).toList();
         }
 
-        private long violated(int cell) {
-            return violated.getOrDefault(cell, 0L);
+        private long violationsByCell(int cell) {
+            return violationsByCell.getOrDefault(cell, 0L);
         }
 
         private List<Task> tasks(int cell) {
-            return LongStream.range(from, from + many)
+            return LongStream.range(nextSeed, nextSeed + seedsPerRound)
                     .mapToObj(seed -> new Task(cell, cells.get(cell), List.of(), "", seed, false))
                     .toList();
         }
 
         @Override
-        public Optional<Ending> learn(Supplier<RunRecord> run) {
+        public Optional<Ending> onResult(Supplier<RunRecord> run) {
             var record = run.get();
-            violated.merge(record.cell(), record.exitCode() == 1 ? 1L : 0, Long::sum);
+            violationsByCell.merge(record.cell(), record.exitCode() == 1 ? 1L : 0, Long::sum);
             return Optional.empty();
         }
     }
@@ -89,13 +90,14 @@ class CampaignTest {
         try (var log = log("one")) {
             assertThat(log.size()).isEqualTo(4 * 4 + 2 * 8);
         }
-        assertThat(planner.left).hasSize(1);
-        assertThat(planner.violated(planner.left.getFirst())).isLessThan(planner.violated(0));
+        assertThat(planner.remainingCells).hasSize(1);
+        assertThat(planner.violationsByCell(planner.remainingCells.getFirst()))
+                .isLessThan(planner.violationsByCell(0));
 
         var four = new Halving();
         run(four, "four", new LocalEngine(4));
-        assertThat(four.violated).isEqualTo(planner.violated);
-        assertThat(four.left).isEqualTo(planner.left);
+        assertThat(four.violationsByCell).isEqualTo(planner.violationsByCell);
+        assertThat(four.remainingCells).isEqualTo(planner.remainingCells);
     }
 
     @Tag("slow")
@@ -109,7 +111,9 @@ class CampaignTest {
             assertThat(run(new Halving(), name, new Lazy(runs))).isEqualTo(Ending.INTERRUPTED);
             var again = new Halving();
             assertThat(run(again, name, new LocalEngine(2))).isEqualTo(Ending.ALL);
-            assertThat(again.violated).as("after %d runs", runs).isEqualTo(whole.violated);
+            assertThat(again.violationsByCell)
+                    .as("after %d runs", runs)
+                    .isEqualTo(whole.violationsByCell);
             try (var log = log(name)) {
                 assertThat(log.size()).isEqualTo(4 * 4 + 2 * 8);
             }
@@ -119,17 +123,17 @@ class CampaignTest {
     /// Makes some runs, and leaves out the others.
     private static final class Lazy implements Engine {
         private final LocalEngine engine = new LocalEngine(1);
-        private final AtomicInteger left;
+        private final AtomicInteger remainingRuns;
 
         Lazy(int runs) {
-            left = new AtomicInteger(runs);
+            remainingRuns = new AtomicInteger(runs);
         }
 
         @Override
         public void run(Iterator<Task> tasks, Consumer<RunRecord> records) {
             var some = new ArrayList<Task>();
-            while (left.get() > 0 && tasks.hasNext()) {
-                left.decrementAndGet();
+            while (remainingRuns.get() > 0 && tasks.hasNext()) {
+                remainingRuns.decrementAndGet();
                 some.add(tasks.next());
             }
             engine.run(some.iterator(), records);

@@ -59,10 +59,10 @@ class DirectoryLockTest {
             })
     void noCommandWritesToALockedOutputDirectory(String command) throws IOException {
         var line = (command + " --out " + folder).split(" ");
-        try (var _ = DirectoryLock.of(folder)) {
+        try (var _ = DirectoryLock.acquire(folder)) {
             assertThat(Program.run(line)).isEqualTo(IN_USE);
             assertThat(folder).isDirectoryNotContaining(file -> !file.endsWith(".lock"));
         }
-        DirectoryLock.of(folder).close();
+        DirectoryLock.acquire(folder).close();
     }
 }

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 /// What a campaign found can be the law of another scenario.
 class LatencyLogTest {
 
-    private static final double MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
 
     @TempDir private Path folder;
 
@@ -48,7 +48,8 @@ class LatencyLogTest {
     @Test
     void aSearchLogsEachLatencyAggregatedOverAllSeeds() throws IOException {
         run("search", "luciferase/single-crash", "--seeds", "1..3", "--out", folder.toString());
-        assertThat(latency("recovery.latency").mean()).isCloseTo(225 * MILLI, within(MILLI));
+        assertThat(latency("recovery.latency").mean())
+                .isCloseTo(225 * NANOS_PER_MILLI, within(NANOS_PER_MILLI));
     }
 
     @Test
@@ -64,8 +65,8 @@ class LatencyLogTest {
                 "--out",
                 folder.toString());
         assertThat(latency("recovery.latency{cell:0}").mean())
-                .isCloseTo(225 * MILLI, within(MILLI));
+                .isCloseTo(225 * NANOS_PER_MILLI, within(NANOS_PER_MILLI));
         assertThat(latency("recovery.latency{cell:1}").mean())
-                .isCloseTo(325 * MILLI, within(MILLI));
+                .isCloseTo(325 * NANOS_PER_MILLI, within(NANOS_PER_MILLI));
     }
 }

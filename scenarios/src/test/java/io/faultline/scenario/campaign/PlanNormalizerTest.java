@@ -21,7 +21,7 @@ import java.util.Map;
 /// A campaign goes on although its folder was begun by a version that knew fewer settings.
 class PlanNormalizerTest {
 
-    private static final String TODAY =
+    private static final String CURRENT_SCENARIO =
             ScenarioWriter.write(
                     new ScenarioParser(Judge.VOCABULARY)
                             .parse(
@@ -44,9 +44,9 @@ class PlanNormalizerTest {
     void aSettingMissingFromAStoredPlanIsComparedAsItsDefault(CampaignDirectory.Kind kind)
             throws IOException {
         var folder = new CampaignDirectory(path, kind);
-        folder.begin(plan(kind, without(SETTING))).close();
-        folder.resume(plan(kind, TODAY)).close();
-        var other = plan(kind, TODAY.replace(SETTING, "answerTimeout: 4s"));
+        folder.begin(plan(kind, scenarioWithout(SETTING))).close();
+        folder.resume(plan(kind, CURRENT_SCENARIO)).close();
+        var other = plan(kind, CURRENT_SCENARIO.replace(SETTING, "answerTimeout: 4s"));
         assertThatThrownBy(() -> folder.resume(other))
                 .hasMessageContaining("has different settings");
     }
@@ -56,23 +56,28 @@ class PlanNormalizerTest {
     void aChangedDescriptionDoesNotPreventResuming(CampaignDirectory.Kind kind) throws IOException {
         var folder = new CampaignDirectory(path, kind);
         var name = "name: small\n";
-        assertThat(TODAY).contains(name);
-        folder.begin(plan(kind, TODAY.replace(name, name + "about: one of three crashes\n")))
+        assertThat(CURRENT_SCENARIO).contains(name);
+        folder.begin(
+                        plan(
+                                kind,
+                                CURRENT_SCENARIO.replace(
+                                        name, name + "about: one of three crashes\n")))
                 .close();
-        folder.resume(plan(kind, TODAY.replace(name, name + "about: a crash\n"))).close();
+        folder.resume(plan(kind, CURRENT_SCENARIO.replace(name, name + "about: a crash\n")))
+                .close();
     }
 
     @Test
     void anUnparsableStoredPlanCountsAsADifferentPlan() throws IOException {
         var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
         folder.begin("phases: [").close();
-        assertThatThrownBy(() -> folder.resume(TODAY))
+        assertThatThrownBy(() -> folder.resume(CURRENT_SCENARIO))
                 .hasMessageContaining("has different settings");
     }
 
-    private static String without(String setting) {
-        assertThat(TODAY).containsPattern("(?m)^ *" + setting + "$");
-        return TODAY.replaceFirst("(?m)^ *" + setting + "\n", "");
+    private static String scenarioWithout(String setting) {
+        assertThat(CURRENT_SCENARIO).containsPattern("(?m)^ *" + setting + "$");
+        return CURRENT_SCENARIO.replaceFirst("(?m)^ *" + setting + "\n", "");
     }
 
     private static String plan(CampaignDirectory.Kind kind, String scenario) {

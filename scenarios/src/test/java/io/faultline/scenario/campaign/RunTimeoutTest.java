@@ -14,7 +14,7 @@ class RunTimeoutTest {
     @CsvSource({"200, 200", "3000, 2000", "10, 2000", "-500, 2000"})
     void waitingForAProcessorDoesNotCountButBeingBlockedDoes(int usedMillis, int chargedMillis) {
         assertThat(
-                        RunTimeout.charged(
+                        RunTimeout.chargedTime(
                                 Duration.ofSeconds(2), Optional.of(Duration.ofMillis(usedMillis))))
                 .hasMillis(chargedMillis);
     }

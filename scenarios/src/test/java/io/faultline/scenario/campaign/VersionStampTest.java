@@ -11,7 +11,7 @@ import java.util.List;
 
 class VersionStampTest {
 
-    private static final VersionStamp TWO = new VersionStamp(List.of("1+aaa", "1+bbb"));
+    private static final VersionStamp TWO_VERSIONS = new VersionStamp(List.of("1+aaa", "1+bbb"));
 
     @ParameterizedTest
     @ValueSource(
@@ -22,10 +22,14 @@ class VersionStampTest {
             })
     void aPlanNamesItsVersions(String plan) {
         assertThat(VersionStamp.in(plan).versions()).isEmpty();
-        assertThat(VersionStamp.in(TWO.into(plan))).isEqualTo(TWO);
-        assertThat(VersionStamp.in(new VersionStamp(List.of("2")).into(TWO.into(plan))).versions())
+        assertThat(VersionStamp.in(TWO_VERSIONS.applyTo(plan))).isEqualTo(TWO_VERSIONS);
+        assertThat(
+                        VersionStamp.in(
+                                        new VersionStamp(List.of("2"))
+                                                .applyTo(TWO_VERSIONS.applyTo(plan)))
+                                .versions())
                 .containsExactly("2");
-        assertThat(VersionStamp.without(TWO.into(plan))).isEqualTo(plan);
+        assertThat(VersionStamp.removeFrom(TWO_VERSIONS.applyTo(plan))).isEqualTo(plan);
     }
 
     /// The first releases do not say of which commit they are.
@@ -40,26 +44,26 @@ class VersionStampTest {
     })
     void aDifferentCommitCountsAsADifferentModelVersion(
             String there, String here, boolean isOther) {
-        assertThat(new VersionStamp(List.of(there)).isOtherModel(here)).isEqualTo(isOther);
+        assertThat(new VersionStamp(List.of(there)).isDifferentBuild(here)).isEqualTo(isOther);
     }
 
     @Test
     void aCampaignWithMixedVersionsAcceptsAVersionThatItAlreadyContains() {
-        assertThat(TWO.isOtherModel("1+bbb")).isFalse();
-        assertThat(TWO.isAll("1+bbb")).isFalse();
-        assertThat(TWO.and(TWO)).isEqualTo(TWO);
+        assertThat(TWO_VERSIONS.isDifferentBuild("1+bbb")).isFalse();
+        assertThat(TWO_VERSIONS.isOnlyVersion("1+bbb")).isFalse();
+        assertThat(TWO_VERSIONS.union(TWO_VERSIONS)).isEqualTo(TWO_VERSIONS);
     }
 
     @Test
     void releasesAreDistinguishedFromOtherCommits() {
-        assertThat(VersionStamp.read("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
+        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
                 .isTrue();
-        assertThat(VersionStamp.read("0.1.0-SNAPSHOT+53b80d33de2c").areReleases()).isTrue();
-        assertThat(VersionStamp.read("0.1.0-SNAPSHOT+5b83a76cb466").areReleases()).isTrue();
-        assertThat(VersionStamp.read("0.1.0-SNAPSHOT+5b83a76cb466").precedeConnectionFaults())
+        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+53b80d33de2c").areReleases()).isTrue();
+        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+5b83a76cb466").areReleases()).isTrue();
+        assertThat(VersionStamp.parse("0.1.0-SNAPSHOT+5b83a76cb466").precedeConnectionFaults())
                 .isFalse();
         assertThat(
-                        VersionStamp.read(
+                        VersionStamp.parse(
                                         "0.1.0-SNAPSHOT+16ee1b4205b0, 0.1.0-SNAPSHOT+0123456789ab")
                                 .areReleases())
                 .isFalse();

@@ -48,10 +48,17 @@ class BaselineTest {
         var main = Server.class.getName().replace("$", "$$");
         Files.writeString(folder.resolve("calm.yaml"), SCENARIO.formatted(main, behaviour, expect));
         return Cli.run(
-                "search", at("calm.yaml"), "--seeds", "1..2", "--jobs", "1", "--out", at("out"));
+                "search",
+                pathOf("calm.yaml"),
+                "--seeds",
+                "1..2",
+                "--jobs",
+                "1",
+                "--out",
+                pathOf("out"));
     }
 
-    private String at(String name) {
+    private String pathOf(String name) {
         return folder.resolve(name).toString();
     }
 
@@ -62,7 +69,7 @@ class BaselineTest {
         assertThat(search.code()).isEqualTo(Exit.NOTHING);
         assertThat(search.out())
                 .contains("INCONCLUSIVE", "fails even without faults", "code 3: no configuration");
-        assertThat(search.err()).contains("run " + at("out/without-faults.yaml"));
+        assertThat(search.err()).contains("run " + pathOf("out/without-faults.yaml"));
         var summary = Fields.read(Files.readString(folder.resolve("out/summary.json")));
         assertThat(summary.text("ended")).isEqualTo("baseline");
         assertThat(summary.fields("withoutFaults").values())
@@ -79,7 +86,7 @@ class BaselineTest {
         assertThat(folder.resolve("out/summary.json"))
                 .content()
                 .contains("\"passed\": false", "\"exitCode\": 1");
-        assertThat(Cli.run("run", at("out/without-faults.yaml"), "--out", at("run")).code())
+        assertThat(Cli.run("run", pathOf("out/without-faults.yaml"), "--out", pathOf("run")).code())
                 .isOne();
     }
 

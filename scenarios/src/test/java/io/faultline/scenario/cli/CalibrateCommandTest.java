@@ -52,7 +52,7 @@ class CalibrateCommandTest {
         return Cli.run(Stream.concat(arguments, Arrays.stream(options)).toArray(String[]::new));
     }
 
-    private static String times(String header, int from, int step) {
+    private static String timesCsv(String header, int from, int step) {
         var text = new StringBuilder(header + "\n");
         for (int i = 0; i < 15; i++) {
             text.append(from + i * step).append('\n');
@@ -64,9 +64,9 @@ class CalibrateCommandTest {
     void anAmbiguousFileIsRejectedWithTheOptionThatResolvesIt() throws IOException {
         assertThat(calibrate("a_ms,b_ms\n20000,21000\n25000,26000\n").err())
                 .contains("has 2 columns; choose one, as in --column 'b_ms'");
-        assertThat(calibrate(times("took", 20_000, 700)).err())
+        assertThat(calibrate(timesCsv("took", 20_000, 700)).err())
                 .contains("'20000' has no unit; name the column latency_ms, or pass --unit ms");
-        assertThat(calibrate(times("took", 20_000, 700), "--unit", "ms").code()).isZero();
+        assertThat(calibrate(timesCsv("took", 20_000, 700), "--unit", "ms").code()).isZero();
         assertThat(calibrate("took\n0.36\n0.4\n0.45\n", "--unit", "min").out())
                 .contains("24.000s")
                 .contains("With this few measurements, only large differences can be detected.");
@@ -77,7 +77,7 @@ class CalibrateCommandTest {
     void theSuggestedChangeNamesTheTimeoutThatTheScenarioSets() throws IOException {
         var answer =
                 calibrate(
-                        times("seconds", 20, 1).replace("34\n", "29\n"),
+                        timesCsv("seconds", 20, 1).replace("34\n", "29\n"),
                         "--set",
                         "protocol.preset.ttl=60");
         assertThat(answer.code()).isEqualTo(Exit.MISSED);

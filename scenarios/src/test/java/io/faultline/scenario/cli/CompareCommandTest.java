@@ -45,7 +45,7 @@ class CompareCommandTest {
 
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final int SEEDS = 400;
-    private static final int EACH = 10;
+    private static final int RUNS_PER_PART = 10;
 
     @TempDir private static Path folder;
 
@@ -54,8 +54,8 @@ class CompareCommandTest {
         Files.writeString(folder.resolve("lossy.yaml"), SCENARIO);
         run("search DIR/lossy.yaml --seeds 1.." + SEEDS + " --recheck 0% --out DIR/base");
         run("search DIR/lossy.yaml --seeds 1..40 --set suspect=4s --out DIR/slow");
-        run("run DIR/lossy.yaml --seed " + failing() + " --set suspect=4s --out DIR/well");
-        run("run DIR/lossy.yaml --seed " + failing() + " --out DIR/ill");
+        run("run DIR/lossy.yaml --seed " + failingSeed() + " --set suspect=4s --out DIR/well");
+        run("run DIR/lossy.yaml --seed " + failingSeed() + " --out DIR/ill");
         run("sweep DIR/lossy.yaml --vary suspect=1600ms,3s --repeat 12 --out DIR/sweep");
         run(
                 "sweep DIR/lossy.yaml --vary suspect=3s,4s --repeat 12 --set"
@@ -63,7 +63,7 @@ class CompareCommandTest {
     }
 
     /// A seed of `base` with which a partition is suspected by mistake.
-    private static long failing() throws IOException {
+    private static long failingSeed() throws IOException {
         return Files.readAllLines(folder.resolve("base/runs.ndjson")).stream()
                 .map(Fields::read)
                 .filter(run -> run.text("answer").equals("violated"))
@@ -135,7 +135,7 @@ class CompareCommandTest {
     void theSameSystemWithOtherSeedsSeldomDiffers(String option) throws IOException {
         var lines = Files.readAllLines(folder.resolve("base/runs.ndjson"));
         var outcomes =
-                IntStream.range(0, SEEDS / EACH / 2)
+                IntStream.range(0, SEEDS / RUNS_PER_PART / 2)
                         .mapToObj(i -> outcome(lines, 2 * i, 2 * i + 1, option))
                         .toList();
         assertThat(outcomes).hasSize(20).contains("no-difference-shown");
@@ -155,7 +155,7 @@ class CompareCommandTest {
     }
 
     private static List<String> part(List<String> lines, int number) {
-        return lines.subList(number * EACH, (number + 1) * EACH);
+        return lines.subList(number * RUNS_PER_PART, (number + 1) * RUNS_PER_PART);
     }
 
     @Test
@@ -177,7 +177,7 @@ class CompareCommandTest {
         Files.writeString(
                 folder.resolve("lenient.yaml"),
                 SCENARIO.replace("never: [suspicion-withdrawn], ", ""));
-        run("run DIR/lenient.yaml --seed " + failing() + " --out DIR/lenient");
+        run("run DIR/lenient.yaml --seed " + failingSeed() + " --out DIR/lenient");
         assertThat(compare("ill", "lenient").out())
                 .startsWith(
                         "DIFFERENT  lossy: violated → held, although the events are identical\n");

@@ -51,7 +51,7 @@ class ComposeInitTest {
     private Cli init(String environment) throws IOException {
         try (var registry = new TestRegistry()) {
             var image =
-                    ShellImage.with(new TestLayer().executable("server", SERVER))
+                    ShellImage.imageWith(new TestLayer().executable("server", SERVER))
                             .command("/server");
             Files.writeString(
                     directory.resolve("compose.yaml"),

@@ -68,7 +68,7 @@ class ComposeRunTest {
 
     @Test
     void servicesStartInOrderReachEachOtherAndReplayWithoutTheirFiles() throws IOException {
-        ShellImage.with(new TestLayer().executable("bin/server", SERVER))
+        ShellImage.imageWith(new TestLayer().executable("bin/server", SERVER))
                 .writeArchive(directory.resolve("app.tar"));
         var inputs =
                 List.of(

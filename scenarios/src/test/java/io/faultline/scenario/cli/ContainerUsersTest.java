@@ -77,7 +77,7 @@ class ContainerUsersTest {
 
     @Test
     void aContainerEnforcesUserPermissionsAndHasAPid1() throws IOException {
-        ShellImage.with(new TestLayer().file("script", SCRIPT))
+        ShellImage.imageWith(new TestLayer().file("script", SCRIPT))
                 .command("bash", "/script")
                 .writeArchive(directory.resolve("app.tar"));
 

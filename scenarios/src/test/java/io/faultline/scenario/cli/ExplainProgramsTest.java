@@ -28,7 +28,7 @@ class ExplainProgramsTest {
 
     @TempDir private Path directory;
 
-    private String at(String name) {
+    private String pathOf(String name) {
         return directory.resolve(name).toString();
     }
 
@@ -49,10 +49,10 @@ class ExplainProgramsTest {
 
     @Test
     void explainReadsTheStoredEvidenceWithoutARerun() throws IOException {
-        var run = Cli.run("run", at("tickets.yaml"), "--out", at("run"));
+        var run = Cli.run("run", pathOf("tickets.yaml"), "--out", pathOf("run"));
         assertThat(run.out()).contains("office printed \"sold seat-12\" at 2.000s");
 
-        var stored = Cli.run("explain", at("run"), "--out", at("why"));
+        var stored = Cli.run("explain", pathOf("run"), "--out", pathOf("why"));
         assertThat(stored.code()).isZero();
         assertThat(stored.out())
                 .containsSubsequence(
@@ -65,23 +65,24 @@ class ExplainProgramsTest {
         // A rerun would not reproduce an edit of the result.
         var result = directory.resolve("run/result.json");
         Files.writeString(result, Files.readString(result).replace("sold seat", "kept seat"));
-        assertThat(Cli.run("explain", at("run"), "--out", at("why")).out()).contains("kept seat");
+        assertThat(Cli.run("explain", pathOf("run"), "--out", pathOf("why")).out())
+                .contains("kept seat");
     }
 
     @Test
     @Tag("slow")
     @Tag("commands")
     void aScenarioFileGetsCounterfactualsOnlyOnRequest() {
-        assertThat(Cli.run("explain", at("tickets.yaml"), "--out", at("why")).out())
+        assertThat(Cli.run("explain", pathOf("tickets.yaml"), "--out", pathOf("why")).out())
                 .contains("Witness")
                 .doesNotContain("Causes and effects");
         assertThat(
                         Cli.run(
                                         "explain",
-                                        at("tickets.yaml"),
+                                        pathOf("tickets.yaml"),
                                         "--counterfactual",
                                         "--out",
-                                        at("why"))
+                                        pathOf("why"))
                                 .out())
                 .contains("Causes and effects");
     }
@@ -124,7 +125,7 @@ class ExplainProgramsTest {
                         expect: { observed: [{ printed: { line: /expired/ }, count: 0 }] }
                         """);
 
-        var out = Cli.run("explain", file, "--counterfactual", "--out", at("why")).out();
+        var out = Cli.run("explain", file, "--counterfactual", "--out", pathOf("why")).out();
 
         assertThat(out)
                 .contains(
@@ -182,9 +183,9 @@ class ExplainProgramsTest {
     void aMissedDeadlineHasTheStacksOfAllHostsAndTheSameFingerprint() throws IOException {
         var late =
                 scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 2s }] }");
-        Cli.run("run", late, "--out", at("late"));
+        Cli.run("run", late, "--out", pathOf("late"));
 
-        assertThat(Cli.run("explain", at("late"), "--out", at("why")).out())
+        assertThat(Cli.run("explain", pathOf("late"), "--out", pathOf("why")).out())
                 .containsSubsequence(
                         "Thread dumps at 5.000s",
                         "client: up, 4 threads",
@@ -194,7 +195,7 @@ class ExplainProgramsTest {
 
         var timely =
                 scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 7s }] }");
-        assertThat(Cli.run("run", timely, "--out", at("timely")).code()).isZero();
+        assertThat(Cli.run("run", timely, "--out", pathOf("timely")).code()).isZero();
         assertThat(fingerprint("timely")).isEqualTo(fingerprint("late"));
     }
 
@@ -205,7 +206,8 @@ class ExplainProgramsTest {
         var late =
                 scenario(HANGS, RESTART + "expect: { eventually: [programs-up: { within: 2s }] }");
 
-        var explained = Cli.run("explain", late, "--no-return", "--rolls", "1", "--out", at("why"));
+        var explained =
+                Cli.run("explain", late, "--no-return", "--rolls", "1", "--out", pathOf("why"));
 
         assertThat(explained.code()).isZero();
         assertThat(explained.out()).containsPattern("11.000s +1 / 1");
@@ -221,7 +223,7 @@ class ExplainProgramsTest {
     @Tag("commands")
     void aProgramThatNeverExitsHasTheStacksAtTheEnd() throws IOException {
         var file = scenario(HANGS, RESTART + "expect: { observed: [program-exited: { code: 0 }] }");
-        Cli.run("run", file, "--out", at("run"));
+        Cli.run("run", file, "--out", pathOf("run"));
 
         assertThat(directory.resolve("run/report.html"))
                 .content()
@@ -260,9 +262,9 @@ class ExplainProgramsTest {
                         phases: { chaos: 15s }
                         faults: [{ at: 12s, kill: { nodes: [a] } }]
                         """);
-        Cli.run("run", file, "--out", at("run"));
+        Cli.run("run", file, "--out", pathOf("run"));
 
-        assertThat(Cli.run("explain", at("run"), "--out", at("why")).out())
+        assertThat(Cli.run("explain", pathOf("run"), "--out", pathOf("why")).out())
                 .containsSubsequence(
                         "Thread dumps at 10.000s", "held by \"other\"", "b: up, 1 thread");
     }
@@ -275,9 +277,9 @@ class ExplainProgramsTest {
                 "run",
                 "../docs/examples/applications/my-service/my-service.yaml",
                 "--out",
-                at("run"));
+                pathOf("run"));
 
-        assertThat(Cli.run("explain", at("run"), "--out", at("why")).out())
+        assertThat(Cli.run("explain", pathOf("run"), "--out", pathOf("why")).out())
                 .containsPattern(
                         "lost write of bytes \\S+ \"(writer-\\S+)\\\\n\", made at \\S+ contains"
                                 + " \\1\n");

@@ -98,22 +98,22 @@ class FailureCausesTest {
                                 "--seeds=1..50",
                                 "--recheck=0%",
                                 "--jobs=1"));
-        arguments.add("--out=" + at(out));
+        arguments.add("--out=" + pathOf(out));
         arguments.addAll(List.of(options));
         return Cli.run(arguments.toArray(String[]::new));
     }
 
-    private static String at(String name) {
+    private static String pathOf(String name) {
         return folder.resolve(name).toString();
     }
 
     private static List<Fields> groups(String search) throws IOException {
-        var summary = Fields.read(Files.readString(Path.of(at(search), "summary.json")));
+        var summary = Fields.read(Files.readString(Path.of(pathOf(search), "summary.json")));
         return summary.list("groups").stream().map(Fields.class::cast).toList();
     }
 
     private static Path failure(String search, Fields group) {
-        return Path.of(at(search), "failures", "seed-" + group.number("firstSeed"));
+        return Path.of(pathOf(search), "failures", "seed-" + group.number("firstSeed"));
     }
 
     private static Path tornPage() throws IOException {
@@ -176,7 +176,8 @@ class FailureCausesTest {
     @Test
     void explainRanksSuspiciousLogLinesAgainstThePassingRunsOfTheSearch() throws IOException {
         var seed = "--seed=" + groups("two").getFirst().number("firstSeed");
-        var lines = Cli.run("explain", at("two"), seed, "--out", at("explained")).out().lines();
+        var lines =
+                Cli.run("explain", pathOf("two"), seed, "--out", pathOf("explained")).out().lines();
 
         assertThat(
                         lines.dropWhile(it -> !it.startsWith("Suspicious"))
@@ -196,12 +197,13 @@ class FailureCausesTest {
         var source = scenario.resolveSibling("Store.java");
 
         Files.writeString(source, STORE.replace("an order is missing", "fixed"));
-        assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", at("live")).code())
+        assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", pathOf("live")).code())
                 .as("with the fix in the project")
                 .isZero();
 
         Files.delete(source);
-        assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", at("copy")).code()).isOne();
+        assertThat(Cli.run("run", moved + "/scenario.yaml", "--out", pathOf("copy")).code())
+                .isOne();
         assertThat(Cli.run("replay", "" + moved).out()).contains("as recorded");
     }
 
@@ -222,9 +224,15 @@ class FailureCausesTest {
     @Test
     void compareNamesTheFirstLineThatDiffersInMeaning() throws IOException {
         var seed = "--seed=" + tornPage().getFileName().toString().replace("seed-", "");
-        Cli.run("run", at("project/store.yaml"), seed, "--set=first=nothing", "--out", at("fixed"));
+        Cli.run(
+                "run",
+                pathOf("project/store.yaml"),
+                seed,
+                "--set=first=nothing",
+                "--out",
+                pathOf("fixed"));
 
-        var lines = Cli.run("compare", "" + tornPage(), at("fixed")).out().lines();
+        var lines = Cli.run("compare", "" + tornPage(), pathOf("fixed")).out().lines();
 
         assertThat(lines.dropWhile(it -> !it.contains("Log lines of only one run")).skip(1))
                 .noneMatch(it -> it.contains("starting with"))
@@ -251,11 +259,11 @@ class FailureCausesTest {
                         .replaceFirst(
                                 "(?s)kinds:.*?\\n( *)without:(?: \\[]|[^]]*dns-delay]?)",
                                 "kinds: []\n$1without: []");
-        Files.writeString(plan, VersionStamp.read("0.1.0-SNAPSHOT+" + release).into(stored));
+        Files.writeString(plan, VersionStamp.parse("0.1.0-SNAPSHOT+" + release).applyTo(stored));
 
         assertThat(stored).doesNotContain("dns-delay", "wipe");
         for (int seed = 1; seed <= 3; seed++) {
-            assertThat(Cli.run("replay", at(release), "--seed=" + seed).out())
+            assertThat(Cli.run("replay", pathOf(release), "--seed=" + seed).out())
                     .contains("as recorded");
         }
     }
@@ -265,10 +273,10 @@ class FailureCausesTest {
         var search =
                 Cli.run(
                         "search",
-                        at("project/store.yaml"),
+                        pathOf("project/store.yaml"),
                         "--seeds=1",
                         "--out",
-                        at("few"),
+                        pathOf("few"),
                         "--set=swarm={ faults: 1, kinds: [pause, graceful-stop] }");
 
         assertThat(search.out()).containsPattern("\\nnot exercised  (pause|graceful-stop)\\n");

@@ -59,14 +59,14 @@ class GuidedSearchTest {
     }
 
     private Cli search(String options) {
-        var arguments = new ArrayList<>(List.of("search", at("lease.yaml"), "--recheck=0%"));
+        var arguments = new ArrayList<>(List.of("search", pathOf("lease.yaml"), "--recheck=0%"));
         for (var option : options.split(" ")) {
-            arguments.add(option.startsWith("@") ? at(option.substring(1)) : option);
+            arguments.add(option.startsWith("@") ? pathOf(option.substring(1)) : option);
         }
         return Cli.run(arguments.toArray(String[]::new));
     }
 
-    private String at(String name) {
+    private String pathOf(String name) {
         return folder.resolve(name).toString();
     }
 
@@ -90,7 +90,7 @@ class GuidedSearchTest {
         assertThat(search.code()).isOne();
         var summary = json("guided/summary.json");
         var group = (Fields) summary.list("groups").getFirst();
-        var file = at("guided/" + group.text("scenario"));
+        var file = pathOf("guided/" + group.text("scenario"));
         assertThat(search.out()).contains("run " + file, "guided runs are not independent");
         assertThat(summary.values()).doesNotContainKey("failureProbability");
         assertThat(summary.fields("guided").values()).containsOnlyKeys("features", "growth");
@@ -100,11 +100,12 @@ class GuidedSearchTest {
                 Fields.read(Files.readAllLines(folder.resolve("guided/runs.ndjson")).getFirst());
         assertThat(record.fields("guidance").values()).containsOnlyKeys("settings", "feedback");
         assertThat(folder.resolve("guided/summary.html")).content().contains("Features covered");
-        assertThat(Cli.run("run", file, "--out", at("run")).code()).isOne();
+        assertThat(Cli.run("run", file, "--out", pathOf("run")).code()).isOne();
         assertThat(json("run/result.json").text("fingerprint"))
                 .isEqualTo(group.text("fingerprint"));
-        assertThat(Cli.run("run", file, "--set=fixed=true", "--out", at("fixed")).code()).isZero();
-        var replay = Cli.run("replay", at("guided"), "--seed=" + group.number("firstSeed"));
+        assertThat(Cli.run("run", file, "--set=fixed=true", "--out", pathOf("fixed")).code())
+                .isZero();
+        var replay = Cli.run("replay", pathOf("guided"), "--seed=" + group.number("firstSeed"));
         assertThat(replay.out()).contains("acted with an expired lease");
         assertThat(replay.err()).doesNotContain("diverge");
     }

@@ -18,7 +18,7 @@ class HelpCommandTest {
                 .contains("Topics")
                 .doesNotContain("%n");
         assertThat(help.out().replaceAll("\\s+", " "))
-                .contains(ReferencePages.all().stream().map(page -> page.about()).toList());
+                .contains(ReferencePages.all().stream().map(page -> page.description()).toList());
     }
 
     @ParameterizedTest

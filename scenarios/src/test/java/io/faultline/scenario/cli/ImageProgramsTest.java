@@ -38,11 +38,11 @@ class ImageProgramsTest {
     @TempDir Path directory;
 
     private void writeShell(String name, TestLayer layer) throws IOException {
-        ShellImage.with(layer).entrypoint("bash", "-c").writeArchive(directory.resolve(name));
+        ShellImage.imageWith(layer).entrypoint("bash", "-c").writeArchive(directory.resolve(name));
     }
 
     private void writeServer() throws IOException {
-        ShellImage.with(
+        ShellImage.imageWith(
                         new TestLayer()
                                 .executable("entry", ENTRY_POINT)
                                 .executable("bin/server", ShellImage.SERVER)
@@ -70,7 +70,7 @@ class ImageProgramsTest {
 
     @Test
     void theConfigurationOfAnImageAppliesAndTheMachinesFilesAreHidden() throws IOException {
-        ShellImage.with(new TestLayer())
+        ShellImage.imageWith(new TestLayer())
                 .user("app")
                 .workingDirectory("/srv")
                 .environment("GREETING=hello", "PATH=/bin")
@@ -233,7 +233,7 @@ class ImageProgramsTest {
 
     @Test
     void resultsRecordTheImageAndAReplayNamesAChangedOne() throws IOException {
-        var image = ShellImage.with(new TestLayer()).command("sleep", "100");
+        var image = ShellImage.imageWith(new TestLayer()).command("sleep", "100");
         image.writeArchive(directory.resolve("app.tar"));
         scenario("app: { image: app.tar }", "").run();
         assertThat(directory.resolve("out/inputs.json"))
@@ -271,7 +271,7 @@ class ImageProgramsTest {
                                 .start()
                                 .waitFor())
                 .isZero();
-        var loader = "lib/ld-musl-" + Abi.ARCHITECTURE.names().machine() + ".so.1";
+        var loader = "lib/ld-musl-" + Abi.ARCHITECTURE.names().unameMachine() + ".so.1";
         new TestImage()
                 .layer(
                         new TestLayer()
@@ -288,7 +288,7 @@ class ImageProgramsTest {
 
     @Test
     void theWitnessOfALostWriteHasItsRedisCommand() throws IOException {
-        ShellImage.with(ShellImage.programs(List.of("redis-server")))
+        ShellImage.imageWith(ShellImage.programs(List.of("redis-server")))
                 .command("redis-server", "--protected-mode", "no")
                 .exposedPorts("6379/tcp")
                 .writeArchive(directory.resolve("cache.tar"));

@@ -58,7 +58,7 @@ class InitCommandTest {
     @ParameterizedTest
     @MethodSource("presets")
     void eachPresetHasClientsAndPassesLint(String preset) {
-        var scenario = written("--like", preset);
+        var scenario = generatedScenario("--like", preset);
         assertThat(scenario.workload().isPresent() || scenario.protocol().replication().isPresent())
                 .isTrue();
     }
@@ -67,23 +67,26 @@ class InitCommandTest {
     @CsvSource({"etcd, 0.8, 4", "mongodb, 8, 12", "patroni, 20, 30.6"})
     void aNewLeaderIsElectedInTheExpectedTimeAfterTheLeaderIsKilled(
             String preset, double least, double most) {
-        var result = Run.of(written("--like", preset), "replay", "test").result();
+        var result = Run.of(generatedScenario("--like", preset), "replay", "test").result();
         assertThat(result.verdict().exitCode()).isZero();
-        long killed = first(result.trace(), NodeCrashed.class, 0);
-        assertThat((first(result.trace(), LeaderElected.class, killed) - killed) / 1e9)
+        long killed = firstObservationNanos(result.trace(), NodeCrashed.class, 0);
+        assertThat(
+                        (firstObservationNanos(result.trace(), LeaderElected.class, killed)
+                                        - killed)
+                                / 1e9)
                 .isBetween(least, most);
     }
 
     @ParameterizedTest
     @CsvSource({"kubernetes", "ceph", "hdfs"})
     void theCrashLastsLongEnoughForASlowPresetToDetectIt(String preset) {
-        var scenario = written("--like", preset, "--shards", "6");
+        var scenario = generatedScenario("--like", preset, "--shards", "6");
         var trace = Run.of(scenario, "replay", "test").result().trace();
         assertThat(trace.all(StatusChanged.class))
                 .anyMatch(change -> change.to() == PartitionStatus.FAILED);
     }
 
-    private static long first(Trace trace, Class<?> kind, long since) {
+    private static long firstObservationNanos(Trace trace, Class<?> kind, long since) {
         return trace.stream()
                 .filter(seen -> kind.isInstance(seen.what()) && seen.time().nanos() >= since)
                 .findFirst()
@@ -104,11 +107,11 @@ class InitCommandTest {
     }
 
     private int exitCode(String... options) {
-        return Run.of(written(options), "replay", "test").result().verdict().exitCode();
+        return Run.of(generatedScenario(options), "replay", "test").result().verdict().exitCode();
     }
 
     /// The scenario that `init` writes, which must pass lint.
-    private Scenario written(String... options) {
+    private Scenario generatedScenario(String... options) {
         var file = folder.resolve("system-" + options.length + ".yaml");
         var line = new ArrayList<>(List.of("init", file.toString()));
         line.addAll(List.of(options));

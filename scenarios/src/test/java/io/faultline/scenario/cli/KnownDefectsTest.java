@@ -67,8 +67,8 @@ class KnownDefectsTest {
     void aPowerFailureDuringTheFirstSnapshotStopsZooKeeperAndAKillDoesNot() {
         var defect = Museum.open().defects().get("zookeeper-first-snapshot");
         var source = Source.of(ROOT.resolve(defect.file()));
-        assertThat(violated(defect, source, Map.of())).contains(defect.verdict());
-        assertThat(violated(defect, source, defect.settings())).isEmpty();
+        assertThat(violatedChecks(defect, source, Map.of())).contains(defect.verdict());
+        assertThat(violatedChecks(defect, source, defect.settings())).isEmpty();
     }
 
     /// The log of the restart shows the cause, and that the control's kill was a near miss.
@@ -97,12 +97,12 @@ class KnownDefectsTest {
     @Tag("defects")
     void aDefectReproducesWithItsMinimalFaultsAndNotWithItsRemedy(Defect defect) {
         var source = Source.of(ROOT.resolve(defect.file()));
-        assertThat(violated(defect, source, Map.of())).contains(defect.verdict());
-        assertThat(violated(defect, source, defect.settings())).isEmpty();
+        assertThat(violatedChecks(defect, source, Map.of())).contains(defect.verdict());
+        assertThat(violatedChecks(defect, source, defect.settings())).isEmpty();
 
         var others = source.text().replaceAll("(?m)^(swarm|faults):.*\n([ -].*\n)*", "");
         var few = new Source("few", others + "faults:\n" + defect.faults(), source.folder());
-        assertThat(violated(defect, few, Map.of())).contains(defect.verdict());
+        assertThat(violatedChecks(defect, few, Map.of())).contains(defect.verdict());
     }
 
     /// The seed draws seven faults, and what each changes is not known before.
@@ -126,7 +126,7 @@ class KnownDefectsTest {
         assertThat(shrunk.signature().text()).contains(defect.verdict());
     }
 
-    private static List<String> violated(
+    private static List<String> violatedChecks(
             Defect defect, Source source, Map<String, String> settings) {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, settings);
         var run = Run.of(scenario.withSeed(defect.seed()), "", "");

@@ -32,7 +32,7 @@ class MachinesTest {
         assertThat(program.toFile().setExecutable(true)).isTrue();
     }
 
-    private int slurm(int shard, int exitCode) throws Exception {
+    private int runSlurmShard(int shard, int exitCode) throws Exception {
         return run(
                 List.of("bash", FILES.resolve("slurm.sh").toString()),
                 exitCode,
@@ -42,18 +42,22 @@ class MachinesTest {
                         "SLURM_CPUS_PER_TASK", "2"));
     }
 
-    private int kubernetes(int shard, int exitCode) throws Exception {
+    private int runKubernetesShard(int shard, int exitCode) throws Exception {
         var job = Files.readString(FILES.resolve("kubernetes.yaml"));
-        var spec = at(new Load(LoadSettings.builder().build()).loadFromString(job), "spec");
-        assertThat(at(spec, "completions")).isEqualTo(SHARDS);
-        var containers = (List<?>) at(at(at(spec, "template"), "spec"), "containers");
+        var spec = mapValue(new Load(LoadSettings.builder().build()).loadFromString(job), "spec");
+        assertThat(mapValue(spec, "completions")).isEqualTo(SHARDS);
+        var containers =
+                (List<?>) mapValue(mapValue(mapValue(spec, "template"), "spec"), "containers");
         return run(
-                List.of("sh", "-c", ((List<?>) at(containers.getFirst(), "args")).getFirst() + ""),
+                List.of(
+                        "sh",
+                        "-c",
+                        ((List<?>) mapValue(containers.getFirst(), "args")).getFirst() + ""),
                 exitCode,
                 Map.of("JOB_COMPLETION_INDEX", Integer.toString(shard - 1)));
     }
 
-    private static Object at(Object map, String key) {
+    private static Object mapValue(Object map, String key) {
         return ((Map<?, ?>) map).get(key);
     }
 
@@ -68,7 +72,7 @@ class MachinesTest {
     }
 
     /// What was said, in the folder of this test and with a few seeds.
-    private Cli said() throws IOException {
+    private Cli runRecordedCommand() throws IOException {
         return Cli.run(
                 Files.readAllLines(folder.resolve("said")).stream()
                         .map(word -> word.replace("1..1000000", "1..40"))
@@ -78,29 +82,29 @@ class MachinesTest {
 
     @Test
     void eachMachineRunsItsShardAndResumesItAfterARestart() throws Exception {
-        assertThat(slurm(1, 0)).isZero();
-        assertThat(said().out()).contains("1..40, part 1 of 20 (2 counted)");
-        assertThat(slurm(1, 0)).isZero();
+        assertThat(runSlurmShard(1, 0)).isZero();
+        assertThat(runRecordedCommand().out()).contains("1..40, part 1 of 20 (2 counted)");
+        assertThat(runSlurmShard(1, 0)).isZero();
         assertThat(Files.readAllLines(folder.resolve("said"))).contains("--resume", "shards/1");
-        assertThat(said().code()).isZero();
+        assertThat(runRecordedCommand().code()).isZero();
 
-        assertThat(kubernetes(20, 0)).isZero();
-        assertThat(said().out()).contains("1..40, part 20 of 20 (2 counted)");
-        assertThat(kubernetes(20, 0)).isZero();
+        assertThat(runKubernetesShard(20, 0)).isZero();
+        assertThat(runRecordedCommand().out()).contains("1..40, part 20 of 20 (2 counted)");
+        assertThat(runKubernetesShard(20, 0)).isZero();
         assertThat(Files.readAllLines(folder.resolve("said"))).contains("--resume", "shards/20");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 70})
     void theClusterJobSucceedsWhateverTheVerdict(int exitCode) throws Exception {
-        assertThat(slurm(1, exitCode)).isZero();
-        assertThat(kubernetes(1, exitCode)).isZero();
+        assertThat(runSlurmShard(1, exitCode)).isZero();
+        assertThat(runKubernetesShard(1, exitCode)).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {64, 74, 130, 137, 143})
     void theClusterJobFailsIfItsShardDidNotComplete(int exitCode) throws Exception {
-        assertThat(slurm(1, exitCode)).isNotZero();
-        assertThat(kubernetes(1, exitCode)).isNotZero();
+        assertThat(runSlurmShard(1, exitCode)).isNotZero();
+        assertThat(runKubernetesShard(1, exitCode)).isNotZero();
     }
 }

@@ -80,7 +80,7 @@ class NativeServerCommandsTest {
                 .putLong(BASE)
                 .putLong(elf.limit())
                 .putLong(elf.limit())
-                .putLong(Abi.PAGE)
+                .putLong(Abi.PAGE_SIZE)
                 .put(code);
         Files.setPosixFilePermissions(
                 Files.write(place.resolve("server/generator"), elf.array()),

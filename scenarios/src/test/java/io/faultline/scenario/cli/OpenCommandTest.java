@@ -21,7 +21,7 @@ import java.util.Map;
 class OpenCommandTest {
 
     @TempDir private Path folder;
-    private final List<Path> opened = new ArrayList<>();
+    private final List<Path> openedPages = new ArrayList<>();
 
     private Cli open(Path place, boolean hasBrowser) {
         var out = new StringWriter();
@@ -29,7 +29,7 @@ class OpenCommandTest {
         var command =
                 new CommandLine(
                         new OpenCommand(page -> {
-                            opened.add(Path.of(page));
+                            openedPages.add(Path.of(page));
                             return hasBrowser;
                         }));
         command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err, true));
@@ -38,7 +38,7 @@ class OpenCommandTest {
         return new Cli(code, out.toString(), err.toString());
     }
 
-    private Path page(String name, int minute) throws IOException {
+    private Path writePage(String name, int minute) throws IOException {
         var file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, "page");
@@ -47,27 +47,27 @@ class OpenCommandTest {
 
     @Test
     void theNewestReportIsOpenedAndTheIndexIsIgnored() throws IOException {
-        page("one/search/summary.html", 1);
-        var newest = page("two/abc/report.html", 3);
-        page("one/sweep/sweep.html", 2);
-        page("index.html", 4);
+        writePage("one/search/summary.html", 1);
+        var newest = writePage("two/abc/report.html", 3);
+        writePage("one/sweep/sweep.html", 2);
+        writePage("index.html", 4);
         var run = open(folder, true);
         assertThat(run).isEqualTo(new Cli(0, newest + System.lineSeparator(), ""));
-        assertThat(opened).containsExactly(newest);
+        assertThat(openedPages).containsExactly(newest);
     }
 
     @Test
     void theReportOfADirectoryIsPreferredToReportsInItsSubdirectories() throws IOException {
-        var search = page("search/summary.html", 1);
-        var shrunk = page("search/shrunk/seed-3/shrunk.html", 2);
+        var search = writePage("search/summary.html", 1);
+        var shrunk = writePage("search/shrunk/seed-3/shrunk.html", 2);
         open(folder.resolve("search"), true);
         open(shrunk, true);
-        assertThat(opened).containsExactly(search, shrunk);
+        assertThat(openedPages).containsExactly(search, shrunk);
     }
 
     @Test
     void whereThereIsNoBrowserThePathIsPrinted() throws IOException {
-        var page = page("run/report.html", 1);
+        var page = writePage("run/report.html", 1);
         var run = open(folder, false);
         assertThat(run.code()).isZero();
         assertThat(run.out()).isEqualTo(page + System.lineSeparator());
@@ -85,7 +85,7 @@ class OpenCommandTest {
                                     + (place.equals(folder) ? "" : " does not exist")
                                     + "; to create a report: ./faultline run");
         }
-        assertThat(opened).isEmpty();
+        assertThat(openedPages).isEmpty();
     }
 
     @Test

@@ -34,19 +34,19 @@ class OtherBuildTest {
         Files.writeString(
                 folder.resolve("Server.java"),
                 "class Server { static void main() { IO.println(new Store()); } }");
-        store("sound");
+        writeStoreSource("sound");
         Files.writeString(
                 Files.createDirectory(folder.resolve("conf")).resolve("server.conf"), "sync=yes");
-        jar("1", 0);
+        writeJar("1", 0);
     }
 
-    private void store(String state) throws IOException {
+    private void writeStoreSource(String state) throws IOException {
         Files.writeString(
                 folder.resolve("Store.java"),
                 "class Store { public String toString() { return \"" + state + "\"; } }");
     }
 
-    private void jar(String version, long time) throws IOException {
+    private void writeJar(String version, long time) throws IOException {
         try (var jar = new JarOutputStream(Files.newOutputStream(folder.resolve("lib.jar")))) {
             var entry = new JarEntry("version");
             entry.setTime(time);
@@ -57,20 +57,20 @@ class OtherBuildTest {
 
     private Cli faultline(String command, String... options) {
         return Cli.run(
-                Stream.concat(Stream.of(command, at("build.yaml")), Stream.of(options))
+                Stream.concat(Stream.of(command, pathOf("build.yaml")), Stream.of(options))
                         .toArray(String[]::new));
     }
 
-    private String at(String name) {
+    private String pathOf(String name) {
         return folder.resolve(name).toString();
     }
 
     private void search() {
-        assertThat(faultline("search", "--seeds", "1", "--out", at("results")).code()).isZero();
+        assertThat(faultline("search", "--seeds", "1", "--out", pathOf("results")).code()).isZero();
     }
 
     private Cli resume() {
-        return faultline("search", "--seeds", "1", "--resume", at("results"));
+        return faultline("search", "--seeds", "1", "--resume", pathOf("results"));
     }
 
     private static void assertRefused(Cli command, String reason) {
@@ -81,17 +81,24 @@ class OtherBuildTest {
     @Test
     void resumeAndMergeRefuseRunsOfAChangedSource() throws IOException {
         search();
-        store("broken");
+        writeStoreSource("broken");
         assertRefused(resume(), "Store.java has changed");
         assertRefused(
-                faultline("search", "--seeds", "1", "--merge", at("results"), "--out", at("all")),
+                faultline(
+                        "search",
+                        "--seeds",
+                        "1",
+                        "--merge",
+                        pathOf("results"),
+                        "--out",
+                        pathOf("all")),
                 "Store.java has changed");
     }
 
     @Test
     void resumeRefusesRunsOfAChangedJarOrOfOtherFiles() throws IOException {
         search();
-        jar("2", 0);
+        writeJar("2", 0);
         Files.move(folder.resolve("conf/server.conf"), folder.resolve("conf/other.conf"));
         assertRefused(resume(), "lib.jar has changed");
         assertThat(resume().err()).contains("other.conf is new", "server.conf is no longer used");
@@ -100,7 +107,7 @@ class OtherBuildTest {
     @Test
     void resumeAcceptsAJarThatWasRebuiltFromTheSameFilesAndAnUnusedSource() throws IOException {
         search();
-        jar("1", 1_800_000_000_000L);
+        writeJar("1", 1_800_000_000_000L);
         Files.writeString(folder.resolve("Notes.java"), "class Notes {}");
         assertThat(resume().code()).isZero();
     }
@@ -108,21 +115,21 @@ class OtherBuildTest {
     @Test
     void aSweepRefusesRunsOfAnotherBuild() throws IOException {
         var vary = "--vary=phases.chaos=1s,2s";
-        assertThat(faultline("sweep", vary, "--repeat", "1", "--out", at("results")).code())
+        assertThat(faultline("sweep", vary, "--repeat", "1", "--out", pathOf("results")).code())
                 .isZero();
-        store("broken");
+        writeStoreSource("broken");
         assertRefused(
-                faultline("sweep", vary, "--repeat", "1", "--resume", at("results")),
+                faultline("sweep", vary, "--repeat", "1", "--resume", pathOf("results")),
                 "Store.java has changed");
     }
 
     @Test
     void replayExplainAndShrinkNameWhatHasChanged() throws IOException {
-        store("broken");
-        assertThat(faultline("run", "--out", at("results")).code()).isOne();
-        store("sound");
+        writeStoreSource("broken");
+        assertThat(faultline("run", "--out", pathOf("results")).code()).isOne();
+        writeStoreSource("sound");
         for (var command : new String[] {"replay", "explain", "shrink"}) {
-            var again = Cli.run(command, at("results"));
+            var again = Cli.run(command, pathOf("results"));
             assertThat(again.err()).as(command).contains("Store.java has changed");
             assertThat(again.code()).as(command).isEqualTo(Exit.NOT_REPEATABLE);
         }

@@ -61,7 +61,7 @@ class OutputFileArgumentTest {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         Stream.of(Writing.class, OutputFileArgument.class, WholeFile.class)
-                                .map(OutputFileArgumentTest::place)
+                                .map(OutputFileArgumentTest::codeLocation)
                                 .collect(Collectors.joining(File.pathSeparator)),
                         Writing.class.getName());
         shell.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -69,7 +69,7 @@ class OutputFileArgumentTest {
         assertThat(log).hasContent("before\n<xml/>\n");
     }
 
-    private static String place(Class<?> type) {
+    private static String codeLocation(Class<?> type) {
         return Path.of(
                         URI.create(
                                 type.getProtectionDomain()

@@ -48,26 +48,26 @@ class ProgramSearchTest {
     /// State that leaks from one run to the next: no node has this role in the first run of a JVM.
     record Warm() implements OwnRole {
 
-        private static final AtomicReference<World> FIRST = new AtomicReference<>();
+        private static final AtomicReference<World> FIRST_WORLD = new AtomicReference<>();
 
         @Override
         public boolean isPlayedBy(Node node, World world) {
-            FIRST.compareAndSet(null, world);
-            return FIRST.get() != world;
+            FIRST_WORLD.compareAndSet(null, world);
+            return FIRST_WORLD.get() != world;
         }
     }
 
     /// Ends its JVM as `SIGKILL` does, until a file says that it has done so often enough.
     record Killer() implements OwnRole {
 
-        private static final Path LEFT = Path.of("target/kills-left");
+        private static final Path KILLS_LEFT_FILE = Path.of("target/kills-left");
 
         @Override
         public boolean isPlayedBy(Node node, World world) {
             try {
-                int left = Integer.parseInt(Files.readString(LEFT));
+                int left = Integer.parseInt(Files.readString(KILLS_LEFT_FILE));
                 if (left > 0) {
-                    Files.writeString(LEFT, Integer.toString(left - 1));
+                    Files.writeString(KILLS_LEFT_FILE, Integer.toString(left - 1));
                     Runtime.getRuntime().halt(137);
                 }
                 return false;
@@ -77,18 +77,18 @@ class ProgramSearchTest {
         }
     }
 
-    private static String escaped(Class<?> type) {
+    private static String escapedClassName(Class<?> type) {
         return type.getName().replace("$", "$$");
     }
 
     private void write(int period, String chaos, String killed) throws IOException {
         Files.writeString(
                 folder.resolve("workers.yaml"),
-                SCENARIO.formatted(escaped(Server.class), period, chaos, killed));
+                SCENARIO.formatted(escapedClassName(Server.class), period, chaos, killed));
     }
 
     private static String role(Class<? extends OwnRole> type) {
-        return "{ role: \"" + escaped(type) + "\" }";
+        return "{ role: \"" + escapedClassName(type) + "\" }";
     }
 
     private Cli search(String where, String... options) {
@@ -139,11 +139,11 @@ class ProgramSearchTest {
     @Tag("programs")
     void aRunWhoseWorkerIsKilledIsRepeatedAtOnceAndThenOnResume() throws IOException {
         write(1000, "1s", role(Killer.class));
-        Files.writeString(Killer.LEFT, "4");
+        Files.writeString(Killer.KILLS_LEFT_FILE, "4");
         var search = search("--out", "--seeds", "1");
         assertThat(search.out()).contains("it was killed");
         assertThat(search.code()).isEqualTo(Exit.INTERNAL);
-        assertThat(Killer.LEFT).hasContent("1");
+        assertThat(Killer.KILLS_LEFT_FILE).hasContent("1");
         assertThat(search("--resume", "--seeds", "1").code()).isZero();
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 class ProgressOptionsTest {
 
     private static final String TERMINAL = "faultline.terminal";
-    private static final HowFar SOMEWHERE = HowFar.of(1, 2, "half", "{}");
+    private static final HowFar HALFWAY = HowFar.of(1, 2, "half", "{}");
 
     @AfterEach
     void forget() {
@@ -44,14 +44,14 @@ class ProgressOptionsTest {
                 buildServer == null
                         ? Map.of("TERM", kind)
                         : Map.of("TERM", kind, "CI", buildServer);
-        assertThat(Form.AUTO.gauge(new Terminal(environment))).isEqualTo(gauge);
+        assertThat(Form.AUTO.style(new Terminal(environment))).isEqualTo(gauge);
     }
 
     @ParameterizedTest
     @CsvSource({"PLAIN, PLAIN", "JSON, JSON", "NONE, NONE"})
     void anExplicitProgressStyleOverridesTerminalDetection(Form form, ProgressStyle gauge) {
         System.setProperty(TERMINAL, "true");
-        assertThat(form.gauge(new Terminal(Map.of("TERM", "xterm")))).isEqualTo(gauge);
+        assertThat(form.style(new Terminal(Map.of("TERM", "xterm")))).isEqualTo(gauge);
     }
 
     @ParameterizedTest
@@ -67,15 +67,15 @@ class ProgressOptionsTest {
         new CommandLine(parsed)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs(options.split(" "));
-        assertThat(parsed.gauge()).isEqualTo(gauge);
+        assertThat(parsed.progressStyle()).isEqualTo(gauge);
     }
 
     @Test
     void theIntervalBetweenProgressLinesDoublesUpToFiveMinutes() {
-        assertThat(seconds(ProgressStyle.PLAIN))
+        assertThat(secondsWithOutput(ProgressStyle.PLAIN))
                 .startsWith(1L, 2L, 4L, 8L, 16L)
                 .endsWith(600L, 900L);
-        assertThat(seconds(ProgressStyle.PATIENT))
+        assertThat(secondsWithOutput(ProgressStyle.PATIENT))
                 .startsWith(16L, 32L, 64L, 128L, 256L, 300L, 600L);
     }
 
@@ -85,9 +85,9 @@ class ProgressOptionsTest {
         assertThat(new Terminal(Map.of("TERM", "xterm")).colours()).isEqualTo(Ansi.AUTO);
     }
 
-    private static List<Long> seconds(ProgressStyle gauge) {
+    private static List<Long> secondsWithOutput(ProgressStyle gauge) {
         return LongStream.rangeClosed(1, 1000)
-                .filter(second -> !gauge.text(SOMEWHERE, second).isEmpty())
+                .filter(second -> !gauge.text(HALFWAY, second).isEmpty())
                 .boxed()
                 .toList();
     }

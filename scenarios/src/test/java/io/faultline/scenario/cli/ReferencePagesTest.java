@@ -47,8 +47,16 @@ class ReferencePagesTest {
     static void makePages() throws IOException {
         browser = Browser.start();
         var file = Files.writeString(folder.resolve("a <b>&'\".yaml"), SCENARIO).toString();
-        Cli.run("search", file, "--seeds", "1..9", "--shrink", "--out", out("search"));
-        Cli.run("sweep", file, "--vary", "suspect=1s,2s,3s", "--repeat", "2", "--out", out("line"));
+        Cli.run("search", file, "--seeds", "1..9", "--shrink", "--out", outputPath("search"));
+        Cli.run(
+                "sweep",
+                file,
+                "--vary",
+                "suspect=1s,2s,3s",
+                "--repeat",
+                "2",
+                "--out",
+                outputPath("line"));
         Cli.run(
                 "sweep",
                 file,
@@ -59,21 +67,34 @@ class ReferencePagesTest {
                 "--repeat",
                 "2",
                 "--out",
-                out("map"));
-        Cli.run("tune", file, "--vary", "suspect=1s,2s,3s", "--repeat", "5", "--out", out("tune"));
-        Cli.run("estimate", file, "--runs=10", "--repeat=2", "--out", out("estimate"));
+                outputPath("map"));
+        Cli.run(
+                "tune",
+                file,
+                "--vary",
+                "suspect=1s,2s,3s",
+                "--repeat",
+                "5",
+                "--out",
+                outputPath("tune"));
+        Cli.run("estimate", file, "--runs=10", "--repeat=2", "--out", outputPath("estimate"));
         Cli.run(
                 "explain",
-                out("search"),
+                outputPath("search"),
                 "--seed",
                 "1",
                 "--counterfactual",
                 "--out",
-                out("explained"));
-        Cli.run("run", file, "--seed", "1", "--out", out("one"));
-        Cli.run("run", file, "--seed", "1", "--set", "suspect=3s", "--out", out("other"));
-        Cli.run("compare", out("one"), out("other"), "--page", out("compared.html"));
-        Cli.run("scenario", "show", file, "--page", out("scenario.html"));
+                outputPath("explained"));
+        Cli.run("run", file, "--seed", "1", "--out", outputPath("one"));
+        Cli.run("run", file, "--seed", "1", "--set", "suspect=3s", "--out", outputPath("other"));
+        Cli.run(
+                "compare",
+                outputPath("one"),
+                outputPath("other"),
+                "--page",
+                outputPath("compared.html"));
+        Cli.run("scenario", "show", file, "--page", outputPath("scenario.html"));
         new ResultsIndex(folder.resolve("out")).write();
     }
 
@@ -84,7 +105,7 @@ class ReferencePagesTest {
         }
     }
 
-    private static String out(String name) {
+    private static String outputPath(String name) {
         return folder.resolve("out").resolve(name).toString();
     }
 
@@ -111,8 +132,8 @@ class ReferencePagesTest {
             try (var tab = browser.open(page, width, width == 390)) {
                 assertThat(tab.errors()).as("at %d", width).isEmpty();
                 assertThat(tab.requests()).as("at %d", width).isEmpty();
-                assertThat(tab.cutOff()).as("at %d", width).isEmpty();
-                assertThat(tab.faint()).as("at %d", width).isEmpty();
+                assertThat(tab.clippedElements()).as("at %d", width).isEmpty();
+                assertThat(tab.lowContrastTexts()).as("at %d", width).isEmpty();
             }
         }
     }

@@ -55,7 +55,7 @@ final class ShellImage {
     private ShellImage() {}
 
     /// An image with one more layer.
-    static TestImage with(TestLayer layer) throws IOException {
+    static TestImage imageWith(TestLayer layer) throws IOException {
         return new TestImage().layer(base()).layer(layer);
     }
 

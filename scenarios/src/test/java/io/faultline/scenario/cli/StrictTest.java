@@ -38,11 +38,12 @@ class StrictTest {
     }
 
     private Cli run(String... more) {
-        return with(new String[] {"run", file, "--out", folder.resolve("run").toString()}, more);
+        return runWithArguments(
+                new String[] {"run", file, "--out", folder.resolve("run").toString()}, more);
     }
 
     private Cli search(String... more) {
-        return with(
+        return runWithArguments(
                 new String[] {
                     "search",
                     file,
@@ -55,7 +56,7 @@ class StrictTest {
                 more);
     }
 
-    private static Cli with(String[] arguments, String... more) {
+    private static Cli runWithArguments(String[] arguments, String... more) {
         var all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of(more));
         return Cli.run(all.toArray(String[]::new));

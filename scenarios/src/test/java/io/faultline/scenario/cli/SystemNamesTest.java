@@ -45,7 +45,7 @@ class SystemNamesTest {
                         .toArray(String[]::new));
     }
 
-    private Path tuned() {
+    private Path tunedFile() {
         return folder.resolve("out/tuned.yaml");
     }
 
@@ -64,8 +64,8 @@ class SystemNamesTest {
                 .contains("broker.session.timeout.ms=18000")
                 .containsPattern("current +2000 +9000")
                 .doesNotContain("protocol.detector");
-        assertThat(Files.readString(tuned())).contains("kind: kafka-brokers", ": 18000");
-        assertThat(Cli.run("lint", tuned().toString()).code()).isZero();
+        assertThat(Files.readString(tunedFile())).contains("kind: kafka-brokers", ": 18000");
+        assertThat(Cli.run("lint", tunedFile().toString()).code()).isZero();
     }
 
     @Test
@@ -77,7 +77,7 @@ class SystemNamesTest {
         assertThat(tune.out())
                 .contains("broker.session.timeout.ms=18s")
                 .containsPattern("current +9s");
-        assertThat(Cli.run("lint", tuned().toString()).code()).isZero();
+        assertThat(Cli.run("lint", tunedFile().toString()).code()).isZero();
     }
 
     /// A heartbeat is rarely old enough to exceed 13999 ms, so few seeds cannot show it.
@@ -92,7 +92,7 @@ class SystemNamesTest {
         assertThat(tune.out())
                 .startsWith("BETTER  stalling: broker.session.timeout.ms=15000")
                 .contains("lint rejects broker.session.timeout.ms=13999: ");
-        assertThat(Cli.run("lint", tuned().toString()).code()).isZero();
+        assertThat(Cli.run("lint", tunedFile().toString()).code()).isZero();
     }
 
     @Test

@@ -41,7 +41,7 @@ class TuneProgramsTest {
               - { at: 4s, crash: { nodes: [primary] } }
             expect: { observed: [{ by: client, program-started: {} }] }
             """
-                    .formatted(escaped(Server.class), escaped(Client.class));
+                    .formatted(escapedClassName(Server.class), escapedClassName(Client.class));
 
     private static final String PING = "PING\r\n";
 
@@ -92,7 +92,7 @@ class TuneProgramsTest {
         }
     }
 
-    private static String escaped(Class<?> main) {
+    private static String escapedClassName(Class<?> main) {
         return main.getName().replace("$", "$$");
     }
 
@@ -110,7 +110,7 @@ class TuneProgramsTest {
         return folder.resolve(name).toString();
     }
 
-    private void threshold(String line) throws IOException {
+    private void writeThreshold(String line) throws IOException {
         Files.writeString(folder.resolve("s.yaml"), SCENARIO + "thresholds: { " + line + " }\n");
     }
 
@@ -155,7 +155,7 @@ class TuneProgramsTest {
 
     @Test
     void aRunReportsItsCallsAndAThresholdCatchesTheOutage() throws IOException {
-        threshold("success.gap: [max<2s]");
+        writeThreshold("success.gap: [max<2s]");
 
         var slow = cli("run", "slow");
 
@@ -179,7 +179,7 @@ class TuneProgramsTest {
     @CsvSource({"client.latency, p99<1s", "requests.failed, =0", "error.rate, <1%"})
     void aThresholdOnCallsThatNeverHappenedIsInconclusive(String metric, String condition)
             throws IOException {
-        threshold("\"%s{operation:read}\": [\"%s\"]".formatted(metric, condition));
+        writeThreshold("\"%s{operation:read}\": [\"%s\"]".formatted(metric, condition));
 
         var run = cli("run", "out");
 
@@ -199,7 +199,7 @@ class TuneProgramsTest {
                     """)
     void aThresholdThatProgramsCannotMeasureIsRejected(String line, String message)
             throws IOException {
-        threshold(line);
+        writeThreshold(line);
 
         var run = cli("run", "out");
 
@@ -209,7 +209,7 @@ class TuneProgramsTest {
 
     @Test
     void anErrorInAProgramIsNotBlamedOnItsThresholds() throws IOException {
-        threshold("success.gap: [max<2s]");
+        writeThreshold("success.gap: [max<2s]");
 
         assertThat(cli("run", "out", "--set", "programs.client.starts=soon").err())
                 .contains("soon")
@@ -276,7 +276,7 @@ class TuneProgramsTest {
     @Tag("slow")
     @Tag("programs")
     void tuneIsUnsureIfNoProgramPrintsCalls() {
-        var silent = "programs.client.main=" + escaped(Server.class);
+        var silent = "programs.client.main=" + escapedClassName(Server.class);
 
         var tune =
                 cli(
@@ -314,7 +314,7 @@ class TuneProgramsTest {
     @Tag("slow")
     @Tag("programs")
     void anOutageAbortsTheRunAndACallInFlightDoesNot() throws IOException {
-        threshold("requests.failed: [{ threshold: \"=0\", abortOnFail: true }]");
+        writeThreshold("requests.failed: [{ threshold: \"=0\", abortOnFail: true }]");
 
         assertThat(cli("run", "out", "--set", "timeout=1500").out()).contains("aborted at 7.000s");
     }

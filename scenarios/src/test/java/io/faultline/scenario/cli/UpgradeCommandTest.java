@@ -16,7 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 /// A crash that only `faultline/v1` ends, and that nobody asks whether all others stop for it.
 class UpgradeCommandTest {
 
-    private static final String OLD =
+    private static final String V1_SCENARIO =
             """
             # what we saw in May
             apiVersion: faultline/v1   # the old one
@@ -37,7 +37,7 @@ class UpgradeCommandTest {
 
     @BeforeEach
     void write() throws IOException {
-        file = Files.writeString(folder.resolve("may.yaml"), OLD);
+        file = Files.writeString(folder.resolve("may.yaml"), V1_SCENARIO);
     }
 
     @Test
@@ -47,13 +47,14 @@ class UpgradeCommandTest {
         assertThat(upgraded.code()).isZero();
         assertThat(upgraded.out())
                 .isEqualTo(
-                        OLD.replace("faultline/v1 ", "faultline/v2 ")
+                        V1_SCENARIO
+                                .replace("faultline/v1 ", "faultline/v2 ")
                                 .replace("timeout\n", "timeout\n  recovery: { starts: any }\n"));
         assertThat(upgraded.err())
                 .isEqualTo(
                         "faultline: added protocol.recovery.starts: any, which was the default in"
                                 + " faultline/v1\n");
-        assertThat(file).hasContent(OLD);
+        assertThat(file).hasContent(V1_SCENARIO);
     }
 
     @Test
@@ -62,13 +63,15 @@ class UpgradeCommandTest {
 
         assertThat(upgraded.out()).isEmpty();
         assertThat(Files.readString(file)).contains("stops: all", "starts: any");
-        assertThat(fingerprint(file)).isEqualTo(fingerprint(Files.writeString(write("old"), OLD)));
+        assertThat(fingerprint(file))
+                .isEqualTo(fingerprint(Files.writeString(write("old"), V1_SCENARIO)));
     }
 
     @Test
     void anchorsAndAliasesStay() throws IOException {
         var old =
-                OLD.replace("chaos: 20s, quiet: 10s", "chaos: &long 20s, quiet: *long")
+                V1_SCENARIO
+                        .replace("chaos: 20s, quiet: 10s", "chaos: &long 20s, quiet: *long")
                         .replace("{ sometimes: [recovery-completed] }", "\n  slo: *long");
         var before = fingerprint(Files.writeString(file, old));
 

@@ -45,9 +45,9 @@ class VersionGuardTest {
     }
 
     /// Has a plan say that another version made the runs.
-    private void pretend(String plan, String version) throws IOException {
+    private void fakePlanVersion(String plan, String version) throws IOException {
         var file = folder.resolve(plan);
-        Files.writeString(file, new VersionStamp(List.of(version)).into(Files.readString(file)));
+        Files.writeString(file, new VersionStamp(List.of(version)).applyTo(Files.readString(file)));
     }
 
     private List<String> contents(String results) throws IOException {
@@ -70,7 +70,7 @@ class VersionGuardTest {
             throws IOException {
         var line = command.endsWith("..") ? command : command + " ";
         run(line + "2 --out DIR/old");
-        pretend("old/" + plan, "1+aaaaaaaaaaaa");
+        fakePlanVersion("old/" + plan, "1+aaaaaaaaaaaa");
         var before = contents("old");
         var refused = run(line + "4 --resume DIR/old");
         assertThat(refused.code()).isEqualTo(64);
@@ -97,7 +97,7 @@ class VersionGuardTest {
     @Test
     void resultsOfAVersionWithoutACommitAreResumedWithAWarning() throws IOException {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/old");
-        pretend("old/scenario.resolved.yaml", "0.1.0-SNAPSHOT");
+        fakePlanVersion("old/scenario.resolved.yaml", "0.1.0-SNAPSHOT");
         var more = run("search DIR/crash.yaml --seeds 1..4 --resume DIR/old");
         assertThat(more.code()).isEqualTo(1);
         assertThat(more.err()).contains("come from faultline 0.1.0-SNAPSHOT, but this is");
@@ -107,7 +107,7 @@ class VersionGuardTest {
     void mergingTwoVersionsIsRefusedByDefaultAndKeepsExistingResults() throws IOException {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/part");
         run("search DIR/crash.yaml --seeds 3..4 --out DIR/all");
-        pretend("part/scenario.resolved.yaml", "1+aaaaaaaaaaaa");
+        fakePlanVersion("part/scenario.resolved.yaml", "1+aaaaaaaaaaaa");
         var before = Files.readString(folder.resolve("all/runs.ndjson"));
         var merge = "search DIR/crash.yaml --seeds 1..4 --merge DIR/part --out DIR/all";
         assertThat(run(merge).code()).isEqualTo(64);
@@ -143,7 +143,7 @@ class VersionGuardTest {
     void compareNamesTheVersions() throws IOException {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/one");
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/two");
-        pretend("one/scenario.resolved.yaml", "1+aaaaaaaaaaaa");
+        fakePlanVersion("one/scenario.resolved.yaml", "1+aaaaaaaaaaaa");
         assertThat(run("compare DIR/one DIR/two").out())
                 .contains("base was produced by Faultline 1+aaaaaaaaaaaa and new by development");
     }

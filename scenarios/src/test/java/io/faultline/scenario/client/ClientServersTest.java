@@ -36,7 +36,7 @@ class ClientServersTest {
     }
 
     private static ClientServers servers(Scenario scenario) {
-        return new ClientServers(((Programs) scenario.system())::whole);
+        return new ClientServers(((Programs) scenario.system())::resolvedSettings);
     }
 
     @ParameterizedTest

@@ -19,10 +19,15 @@ class ChangeConditionTest {
     private static Answer answer(String condition, int pairs, double before, double after) {
         var figure = new ComparedMetric("detection.latency p99");
         return ChangeCondition.parse(condition)
-                .answer(new PairedDifference(figure, all(pairs, before), all(pairs, after)), 0.05);
+                .evaluate(
+                        new PairedDifference(
+                                figure,
+                                constantValues(pairs, before),
+                                constantValues(pairs, after)),
+                        0.05);
     }
 
-    private static double[] all(int pairs, double value) {
+    private static double[] constantValues(int pairs, double value) {
         var values = new double[pairs];
         Arrays.fill(values, value);
         return values;
@@ -49,8 +54,12 @@ class ChangeConditionTest {
 
     @Test
     void growthFromZeroExceedsAnyPercentageBound() {
-        var grown = new PairedDifference(new ComparedMetric("failures"), all(20, 0), all(20, 1));
-        assertThat(ChangeCondition.parse("failures > +500%").answer(grown, 0.05))
+        var grown =
+                new PairedDifference(
+                        new ComparedMetric("failures"),
+                        constantValues(20, 0),
+                        constantValues(20, 1));
+        assertThat(ChangeCondition.parse("failures > +500%").evaluate(grown, 0.05))
                 .isEqualTo(Answer.MET);
     }
 

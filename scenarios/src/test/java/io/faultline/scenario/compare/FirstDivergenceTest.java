@@ -28,12 +28,12 @@ class FirstDivergenceTest {
         var after = page("5 a 0 0 0 12\\n1 b 1 1 1 12\\n", "");
 
         var fork = FirstDivergence.of(before, after);
-        assertThat(fork.alike()).isEqualTo(1);
-        assertThat(fork.before())
+        assertThat(fork.commonPrefixLength()).isEqualTo(1);
+        assertThat(fork.baseEvents())
                 .containsExactly(
                         new Event(6, 20, "P12 is suspected", "P… is suspected", "coordinator"));
-        assertThat(fork.after()).extracting(Event::nanos).containsExactly(21L);
-        assertThat(FirstDivergence.of(before, before).isNone()).isTrue();
+        assertThat(fork.newEvents()).extracting(Event::nanos).containsExactly(21L);
+        assertThat(FirstDivergence.of(before, before).isIdentical()).isTrue();
     }
 
     @Test
@@ -41,7 +41,7 @@ class FirstDivergenceTest {
         var whole = page("5 a 0 0 0 12\\n1 a 2 1 0 1\\n", "");
         var shortened = page("5 a 0 0 0 12\\n", "1, \"again …\"");
 
-        assertThat(FirstDivergence.of(whole, shortened).isNone()).isTrue();
-        assertThat(FirstDivergence.of(whole, page("5 a 0 0 0 12\\n", "")).before()).hasSize(1);
+        assertThat(FirstDivergence.of(whole, shortened).isIdentical()).isTrue();
+        assertThat(FirstDivergence.of(whole, page("5 a 0 0 0 12\\n", "")).baseEvents()).hasSize(1);
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// the share of false alarms can be computed: all patterns are tried.
 class SignFlipTestTest {
 
-    private static final double[] LEVELS = {0.05, 0.01, 0.001};
+    private static final double[] SIGNIFICANCE_LEVELS = {0.05, 0.01, 0.001};
 
     static Stream<double[]> sizes() {
         return Stream.of(
@@ -39,8 +39,8 @@ class SignFlipTestTest {
     @ParameterizedTest
     @MethodSource("sizes")
     void theFalsePositiveRateDoesNotExceedTheSignificanceLevel(double... sizes) {
-        for (double level : LEVELS) {
-            assertThat(alarms(sizes, it -> SignFlipTest.pValue(it) <= level))
+        for (double level : SIGNIFICANCE_LEVELS) {
+            assertThat(alarmRate(sizes, it -> SignFlipTest.pValue(it) <= level))
                     .as("share of patterns at the level %s", level)
                     .isLessThanOrEqualTo(level);
         }
@@ -50,7 +50,7 @@ class SignFlipTestTest {
     @Test
     void anIntervalThatAssumesNormalityExceedsTheFalsePositiveRate() {
         double alarms =
-                alarms(
+                alarmRate(
                         new double[] {1, 1, 1, 1, 1, 1, 1, 1},
                         it -> {
                             var interval = Confidence.ofMean(it);
@@ -59,16 +59,16 @@ class SignFlipTestTest {
         assertThat(alarms).isGreaterThan(0.05);
     }
 
-    private static double alarms(double[] sizes, Predicate<double[]> alarm) {
+    private static double alarmRate(double[] sizes, Predicate<double[]> alarm) {
         int patterns = 1 << sizes.length - 1;
         long alarms =
                 IntStream.range(0, patterns)
-                        .filter(pattern -> alarm.test(signed(sizes, pattern)))
+                        .filter(pattern -> alarm.test(withSigns(sizes, pattern)))
                         .count();
         return (double) alarms / patterns;
     }
 
-    private static double[] signed(double[] sizes, int pattern) {
+    private static double[] withSigns(double[] sizes, int pattern) {
         var signed = new double[sizes.length];
         Arrays.setAll(signed, i -> (pattern >> i & 1) == 0 ? sizes[i] : -sizes[i]);
         return signed;

@@ -71,12 +71,12 @@ class ComposeProgramsTest {
         return Files.writeString(directory.resolve(name), text);
     }
 
-    private String relative(String message) {
+    private String stripDirectory(String message) {
         return message.replace(directory + File.separator, "");
     }
 
     private Scenario parse(String text) throws IOException {
-        return new ScenarioParser(Judge.VOCABULARY, it -> notes.add(relative(it)))
+        return new ScenarioParser(Judge.VOCABULARY, it -> notes.add(stripDirectory(it)))
                 .parse(write("scenario.yaml", HEAD + text));
     }
 
@@ -89,7 +89,7 @@ class ComposeProgramsTest {
                 .isThrownBy(() -> parse(text))
                 .satisfies(it ->
                         assertThat(it.problems())
-                                .map(problem -> relative(problem.toString()))
+                                .map(problem -> stripDirectory(problem.toString()))
                                 .singleElement()
                                 .asString()
                                 .startsWith(message));
@@ -170,13 +170,13 @@ class ComposeProgramsTest {
                                   extra: { command: [sleep, 1] }
                                 """);
 
-        var web = programs.whole("web");
+        var web = programs.resolvedSettings("web");
         assertThat(web.environment().values()).map(it -> it.text()).containsExactly("1", "3");
         assertThat(web.command().orElseThrow()).map(it -> it.text()).containsExactly("other");
         assertThat(web.volumes().orElseThrow())
-                .map(this::relative)
+                .map(this::stripDirectory)
                 .containsExactly("static:/static:ro", "/conf");
-        var check = programs.whole("my-db").healthcheck().orElseThrow();
+        var check = programs.resolvedSettings("my-db").healthcheck().orElseThrow();
         assertThat(check.interval()).hasSeconds(1);
         assertThat(check.test()).map(it -> it.text()).containsExactly("CMD-SHELL", "ready");
         assertThat(programs.hosts()).containsExactly("web", "migrate", "my-db", "extra");
@@ -190,9 +190,14 @@ class ComposeProgramsTest {
                                 + "programs: { my-db: { service: postgres }, migrate: { main:"
                                 + " a.Migrate } }");
 
-        assertThat(programs.whole("my-db").image()).isEmpty();
-        assertThat(programs.whole("migrate").dependencyNames()).containsExactly("my-db");
-        assertThat(programs.whole("web").dependsOn().orElseThrow().getFirst().condition())
+        assertThat(programs.resolvedSettings("my-db").image()).isEmpty();
+        assertThat(programs.resolvedSettings("migrate").dependencyNames()).containsExactly("my-db");
+        assertThat(
+                        programs.resolvedSettings("web")
+                                .dependsOn()
+                                .orElseThrow()
+                                .getFirst()
+                                .condition())
                 .isEmpty();
         assertThat(notes)
                 .containsExactly(
@@ -205,8 +210,8 @@ class ComposeProgramsTest {
         var programs = programs("compose: { files: [compose.yaml], exclude: [web, My_Db] }");
 
         assertThat(programs.hosts()).containsExactly("migrate");
-        assertThat(programs.whole("migrate").dependencyNames()).isEmpty();
-        assertThat(programs.whole("migrate").image().orElseThrow().build())
+        assertThat(programs.resolvedSettings("migrate").dependencyNames()).isEmpty();
+        assertThat(programs.resolvedSettings("migrate").image().orElseThrow().build())
                 .contains("docker compose -f compose.yaml build web");
     }
 

@@ -141,7 +141,7 @@ class ComposeReaderTest {
                         + " ['A=${A:-a}'], odd: 1 } }");
         write(".env", "A=secret\nB=secret");
 
-        assertThat(ComposeReader.readAlone(directory.resolve("compose.yaml")).services())
+        assertThat(ComposeReader.readInIsolation(directory.resolve("compose.yaml")).services())
                 .map(ComposeService::environment)
                 .containsExactly(Map.of("A", "a"));
     }
@@ -150,7 +150,7 @@ class ComposeReaderTest {
     void theManualNamesEveryKeyThatIsNotApplied() throws IOException {
         var keys =
                 Stream.concat(
-                        ServiceKeys.WITHOUT_EFFECT.stream(),
+                        ServiceKeys.IGNORED_KEYS.stream(),
                         ServiceKeys.RULES.stream().flatMap(it -> it.keys().stream()));
 
         assertThat(Files.readString(Path.of("../docs/guide/compose.md")))

@@ -46,7 +46,7 @@ enum Jvm {
                             .redirectOutput(log.toFile())
                             .start();
             java.getOutputStream().close();
-            if (!java.waitFor(MINUTES, TimeUnit.MINUTES)) {
+            if (!java.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                 java.destroyForcibly();
             }
             return new Output(
@@ -90,7 +90,7 @@ enum Jvm {
     /// The status of a class that ended its JVM, or did not end.
     static final String UNFINISHED = "UNFINISHED";
 
-    private static final int MINUTES = 20;
+    private static final int TIMEOUT_MINUTES = 20;
 
     /// What the builds of the libraries pass to their tests.
     private static final List<String> OPTIONS =
@@ -110,8 +110,8 @@ enum Jvm {
     /// @param detail the exception
     record Result(String status, String detail) {}
 
-    /// @param ending why the JVM ended
-    record Output(String ending, List<String> lines) {}
+    /// @param exitReason why the JVM ended
+    record Output(String exitReason, List<String> lines) {}
 
     abstract Output execute(PreparedSuite suite, List<String> classes, Path directory)
             throws IOException, InterruptedException;
@@ -141,7 +141,7 @@ enum Jvm {
                 throw new IllegalStateException("no test ran: " + output);
             }
             if (!hasEnded) {
-                results.put(left.get(begun - 1), new Result(UNFINISHED, output.ending()));
+                results.put(left.get(begun - 1), new Result(UNFINISHED, output.exitReason()));
             }
             left = left.subList(begun, left.size());
         }

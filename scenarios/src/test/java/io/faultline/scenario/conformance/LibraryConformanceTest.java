@@ -25,12 +25,13 @@ import java.util.regex.Pattern;
 @Tag("conformance")
 class LibraryConformanceTest {
 
-    private static final Path KNOWN = Path.of("src/test/resources/conformance/differences.txt");
+    private static final Path KNOWN_DIFFERENCES_FILE =
+            Path.of("src/test/resources/conformance/differences.txt");
     private static final Path REPORTS = Path.of("target/conformance");
     private static final Result ABSENT = new Result("ABSENT", "");
 
     /// A suite in which fewer tests pass lacks a dependency, and proves little.
-    private static final double LEAST_PASSING = 0.8;
+    private static final double MIN_PASS_FRACTION = 0.8;
 
     static List<LibrarySuite> suites() {
         return LibrarySuite.ALL.stream().filter(it -> filter("suites").test(it.name())).toList();
@@ -67,7 +68,7 @@ class LibraryConformanceTest {
         assertThat(passing)
                 .as(report.getFirst())
                 .isPositive()
-                .isGreaterThan((long) (LEAST_PASSING * plain.size()));
+                .isGreaterThan((long) (MIN_PASS_FRACTION * plain.size()));
         assertThat(unknown).as(report.getFirst()).isEmpty();
     }
 
@@ -89,7 +90,7 @@ class LibraryConformanceTest {
 
     /// Each line is a part of a test's id. The comment above a group of lines is its reason.
     private static List<String> knownDifferences() throws IOException {
-        return Files.readAllLines(KNOWN).stream()
+        return Files.readAllLines(KNOWN_DIFFERENCES_FILE).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
     }

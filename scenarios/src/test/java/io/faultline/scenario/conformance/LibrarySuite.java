@@ -21,7 +21,7 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
     private static final String NETTY = "4.1.130.Final";
 
     /// Each of these classes takes between ten seconds and several minutes on one of the two sides.
-    private static final Set<String> SLOW =
+    private static final Set<String> SLOW_CLASSES =
             Set.of(
                     "AbstractFutureTest",
                     "AlignedPooledByteBufAllocatorTest",
@@ -129,9 +129,9 @@ record LibrarySuite(String name, String tests, List<String> dependencies, Patter
         return new LibrarySuite(name, tests, List.of(dependencies), Pattern.compile(classes));
     }
 
-    boolean runs(String name) {
+    boolean includesClass(String name) {
         return classes.matcher(name).matches()
-                && !SLOW.contains(name.substring(name.lastIndexOf('.') + 1));
+                && !SLOW_CLASSES.contains(name.substring(name.lastIndexOf('.') + 1));
     }
 
     @Override

@@ -48,7 +48,7 @@ record PreparedSuite(List<Path> classPath, List<String> classes) {
                                 tests.toString(),
                                 "src/test/resources/conformance/RunTests.java");
         assertThat(code).as(errors::toString).isZero();
-        return new PreparedSuite(classPath, classes.stream().filter(suite::runs).toList());
+        return new PreparedSuite(classPath, classes.stream().filter(suite::includesClass).toList());
     }
 
     PreparedSuite only(Predicate<String> names) {

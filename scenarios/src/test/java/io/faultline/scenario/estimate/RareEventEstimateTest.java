@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 @Tag("statistics")
 class RareEventEstimateTest {
 
-    private static final Optional<SplittingLog> NEW = Optional.empty();
-    private static final Runnable NOTHING = () -> {};
+    private static final Optional<SplittingLog> NO_EARLIER_LOG = Optional.empty();
+    private static final Runnable NO_OP = () -> {};
     private static final boolean PRECISE = Boolean.getBoolean("validation");
 
     /// @param minutes how long a repair takes on average
@@ -62,7 +62,7 @@ class RareEventEstimateTest {
 
     /// The chance that so many of the nodes are down at once within a hundred hours, by the
     /// differential equations of the chain.
-    private static double exact(int nodes, int down, double minutes) {
+    private static double exactProbability(int nodes, int down, double minutes) {
         double failure = 0.01;
         double repair = 60 / minutes;
         double step = 0.001;
@@ -91,22 +91,22 @@ class RareEventEstimateTest {
         int repetitions = PRECISE ? 60 : 24;
         var scenario = outages(5, 60);
         var found =
-                RareEventEstimate.splitting(
+                RareEventEstimate.bySplitting(
                         scenario,
                         RareEvent.of("quorum-loss", scenario),
                         runs,
                         repetitions,
-                        NEW,
-                        NOTHING);
-        double exact = exact(5, 3, 60);
+                        NO_EARLIER_LOG,
+                        NO_OP);
+        double exact = exactProbability(5, 3, 60);
         assertThat(exact).isCloseTo(0.0027, within(0.0005));
         var interval = found.interval().orElseThrow();
         assertThat(exact).isBetween(interval.low(), interval.high());
         assertThat(interval.high() - interval.low()).isLessThan((PRECISE ? 0.3 : 1.2) * exact);
         // It takes fewer runs than without splitting.
-        assertThat(found.worth().orElseThrow()).isGreaterThan(2L * found.runs());
+        assertThat(found.equivalentRuns().orElseThrow()).isGreaterThan(2L * found.runs());
         // Negative control: repairs of twice the length.
-        assertThat(exact(5, 3, 120)).isGreaterThan(interval.high());
+        assertThat(exactProbability(5, 3, 120)).isGreaterThan(interval.high());
     }
 
     /// An event that is not rare is found both ways.
@@ -115,13 +115,13 @@ class RareEventEstimateTest {
     void splittingAgreesWithIndependentRuns() {
         var scenario = outages(5, 600);
         var peril = RareEvent.of("3-down", scenario);
-        var plain = RareEventEstimate.plain(scenario, peril, 2000, NEW, NOTHING);
-        var split = RareEventEstimate.splitting(scenario, peril, 50, 20, NEW, NOTHING);
-        double exact = exact(5, 3, 600);
+        var plain = RareEventEstimate.byMonteCarlo(scenario, peril, 2000, NO_EARLIER_LOG, NO_OP);
+        var split = RareEventEstimate.bySplitting(scenario, peril, 50, 20, NO_EARLIER_LOG, NO_OP);
+        double exact = exactProbability(5, 3, 600);
         var one = plain.interval().orElseThrow();
         var other = split.interval().orElseThrow();
         assertThat(exact).isBetween(one.low(), one.high()).isBetween(other.low(), other.high());
-        assertThat(exact(5, 3, 300)).isLessThan(one.low()).isLessThan(other.low());
+        assertThat(exactProbability(5, 3, 300)).isLessThan(one.low()).isLessThan(other.low());
     }
 
     /// An estimate that was interrupted ends as if it had not been.
@@ -131,7 +131,7 @@ class RareEventEstimateTest {
             throws IOException {
         var scenario = outages(3, 60);
         var peril = RareEvent.of("2-down", scenario);
-        var whole = estimate(scenario, peril, plain, NEW, NOTHING);
+        var whole = estimate(scenario, peril, plain, NO_EARLIER_LOG, NO_OP);
 
         var left = new AtomicInteger(30);
         Runnable interrupt =
@@ -156,9 +156,8 @@ class RareEventEstimateTest {
                 .withMessageContaining("has different settings");
 
         try (var log = SplittingLog.resume(folder, scenario, peril, 5, "1")) {
-            assertThat(estimate(scenario, peril, plain, Optional.of(log), NOTHING))
-                    .isEqualTo(whole);
-            log.complete();
+            assertThat(estimate(scenario, peril, plain, Optional.of(log), NO_OP)).isEqualTo(whole);
+            log.markComplete();
         }
         assertThat(Files.readAllLines(file)).hasSize((plain ? 40 : 20) + 2);
         SplittingLog.begin(folder, scenario, peril, 5, "1").close();
@@ -171,8 +170,8 @@ class RareEventEstimateTest {
             Optional<SplittingLog> earlier,
             Runnable made) {
         return plain
-                ? RareEventEstimate.plain(scenario, peril, 40, earlier, made)
-                : RareEventEstimate.splitting(scenario, peril, 5, 20, earlier, made);
+                ? RareEventEstimate.byMonteCarlo(scenario, peril, 40, earlier, made)
+                : RareEventEstimate.bySplitting(scenario, peril, 5, 20, earlier, made);
     }
 
     /// The scenario and its seed say all.
@@ -180,10 +179,12 @@ class RareEventEstimateTest {
     void theSameSeedGivesTheSameEstimate() {
         var scenario = outages(3, 60);
         var peril = RareEvent.of("quorum-loss", scenario);
-        var first = RareEventEstimate.splitting(scenario, peril, 20, 4, NEW, NOTHING);
-        assertThat(RareEventEstimate.splitting(scenario, peril, 20, 4, NEW, NOTHING))
+        var first = RareEventEstimate.bySplitting(scenario, peril, 20, 4, NO_EARLIER_LOG, NO_OP);
+        assertThat(RareEventEstimate.bySplitting(scenario, peril, 20, 4, NO_EARLIER_LOG, NO_OP))
                 .isEqualTo(first);
-        assertThat(RareEventEstimate.splitting(scenario.withSeed(2), peril, 20, 4, NEW, NOTHING))
+        assertThat(
+                        RareEventEstimate.bySplitting(
+                                scenario.withSeed(2), peril, 20, 4, NO_EARLIER_LOG, NO_OP))
                 .isNotEqualTo(first);
     }
 
@@ -199,17 +200,17 @@ class RareEventEstimateTest {
                                                 + " partitions: 5 }, phases: { chaos: 1h } }"),
                                 Map.of());
         var found =
-                RareEventEstimate.splitting(
-                        calm, RareEvent.of("quorum-loss", scenario), 5, 2, NEW, NOTHING);
+                RareEventEstimate.bySplitting(
+                        calm, RareEvent.of("quorum-loss", scenario), 5, 2, NO_EARLIER_LOG, NO_OP);
         assertThat(found.probability()).isZero();
         assertThat(found.interval()).isEmpty();
-        assertThat(found.worth()).isEmpty();
+        assertThat(found.equivalentRuns()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"4, 2", "5, 3"})
     void aQuorumIsLostWhenNoMajorityIsLeft(int partitions, int steps) {
-        assertThat(RareEvent.of("quorum-loss", outages(partitions, 60)).steps()).isEqualTo(steps);
+        assertThat(RareEvent.of("quorum-loss", outages(partitions, 60)).levels()).isEqualTo(steps);
     }
 
     @Test

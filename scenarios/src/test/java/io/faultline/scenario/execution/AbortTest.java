@@ -205,12 +205,12 @@ class AbortTest {
         var scenario = scenario(ABORTS);
         var repetition =
                 DeterminismCheck.of(
-                        agenda -> InProcessRunner.ready(scenario, "again", agenda),
-                        simulation -> InProcessRunner.finish(scenario, simulation));
+                        agenda -> InProcessRunner.prepareSimulation(scenario, "again", agenda),
+                        simulation -> InProcessRunner.runToEnd(scenario, simulation));
 
         assertThat(repetition.isSame()).isTrue();
         assertThat(repetition.first().fingerprint()).isEqualTo(run(ABORTS).fingerprint());
-        assertThat(InProcessRunner.ready(scenario, "again", Agenda.HEAP).executed())
+        assertThat(InProcessRunner.prepareSimulation(scenario, "again", Agenda.HEAP).executed())
                 .isLessThan(repetition.first().events());
     }
 
@@ -281,7 +281,7 @@ class AbortTest {
     /// The end of the run if all were measured anew at every second.
     private static SimTime plainly(Scenario scenario) {
         var phases = scenario.phases();
-        var simulation = InProcessRunner.ready(scenario, "again", Agenda.LADDER);
+        var simulation = InProcessRunner.prepareSimulation(scenario, "again", Agenda.LADDER);
         for (int second = 1; seconds(second).isBefore(phases.end()); second++) {
             simulation.runUntil(seconds(second));
             for (var measured : scenario.thresholds().entrySet()) {

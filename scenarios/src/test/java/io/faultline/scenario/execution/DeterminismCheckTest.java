@@ -143,10 +143,10 @@ class DeterminismCheckTest {
             assertThat(
                             DeterminismCheck.of(
                                             agenda ->
-                                                    InProcessRunner.ready(
+                                                    InProcessRunner.prepareSimulation(
                                                             scenario, "again", agenda),
                                             simulation ->
-                                                    InProcessRunner.finish(scenario, simulation))
+                                                    InProcessRunner.runToEnd(scenario, simulation))
                                     .isSame())
                     .as(source.name())
                     .isTrue();

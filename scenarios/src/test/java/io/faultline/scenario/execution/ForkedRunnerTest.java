@@ -45,7 +45,7 @@ class ForkedRunnerTest {
     @Test
     void otherOperatingSystemsAreRefusedWithARemedy() {
         assertThatExceptionOfType(ScenarioException.class)
-                .isThrownBy(() -> ForkedRunner.options("Mac OS X"))
+                .isThrownBy(() -> ForkedRunner.jvmOptions("Mac OS X"))
                 .withMessageStartingWith(
                         "faultline: programs require Linux, but this is Mac OS X; use a Linux"
                                 + " container: docker run ");

@@ -84,7 +84,7 @@ class ProgramMemoryTest {
     /// Building the JDK patch needs more memory than these runs have.
     @BeforeAll
     static void cacheThePatch() {
-        ForkedRunner.options("Linux");
+        ForkedRunner.jvmOptions("Linux");
     }
 
     @Test

@@ -31,7 +31,7 @@ class OverlappingFaultsTest {
             observe: { messages: false }
             """;
 
-    private static String blaming(String kind, String pause, String other) {
+    private static String scenarioBlaming(String kind, String pause, String other) {
         return SYSTEM.formatted(pause, other, "detection.latency{fault:" + kind + "}", "count=0");
     }
 
@@ -50,8 +50,8 @@ class OverlappingFaultsTest {
     void aShortPauseIsNotBlamedForTheOutageThatOverlapsIt(String outage) {
         var kind = outage.substring(outage.indexOf(' ', outage.indexOf(',')) + 1);
 
-        assertThat(Explained.isViolated(blaming("pause", "10s..13s", outage))).isFalse();
-        var chain = chain(blaming(kind, "10s..13s", outage));
+        assertThat(Explained.isViolated(scenarioBlaming("pause", "10s..13s", outage))).isFalse();
+        var chain = chain(scenarioBlaming(kind, "10s..13s", outage));
         assertThat(chain.getFirst()).startsWith("fault 1 begins: " + kind);
         assertThat(chain.getLast()).startsWith("P1 suspected → failed");
     }
@@ -60,8 +60,8 @@ class OverlappingFaultsTest {
     void aLongPauseIsBlamedAlthoughACrashFollowsTheFailure() {
         var crash = "during: 17s..30s, crash";
 
-        assertThat(Explained.isViolated(blaming("crash", "10s..20s", crash))).isFalse();
-        assertThat(chain(blaming("pause", "10s..20s", crash)).getFirst())
+        assertThat(Explained.isViolated(scenarioBlaming("crash", "10s..20s", crash))).isFalse();
+        assertThat(chain(scenarioBlaming("pause", "10s..20s", crash)).getFirst())
                 .startsWith("fault 0 begins: pause on P1");
     }
 
@@ -69,8 +69,8 @@ class OverlappingFaultsTest {
     void aPauseThatOutlastsAShortCrashIsBlamed() {
         var crash = "during: 10s..12s, crash";
 
-        assertThat(Explained.isViolated(blaming("crash", "11s..20s", crash))).isFalse();
-        assertThat(Explained.isViolated(blaming("pause", "11s..20s", crash))).isTrue();
+        assertThat(Explained.isViolated(scenarioBlaming("crash", "11s..20s", crash))).isFalse();
+        assertThat(Explained.isViolated(scenarioBlaming("pause", "11s..20s", crash))).isTrue();
     }
 
     @Test

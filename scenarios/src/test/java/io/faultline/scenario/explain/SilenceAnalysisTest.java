@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 /// Why a partition was not heard in time, in runs in which exactly one thing is wrong.
 class SilenceAnalysisTest {
 
-    private static final String HERE = SilenceAnalysisTest.class.getCanonicalName();
+    private static final String TEST_CLASS_NAME = SilenceAnalysisTest.class.getCanonicalName();
     private static final SimTime LATE = SimTime.of(Duration.ofSeconds(10));
 
     /// A fault of a user's own that does something to all messages that a node sends.
@@ -134,7 +134,7 @@ class SilenceAnalysisTest {
                     """)
     void aBuiltInOrCustomNetworkFaultIsBlamedForLostOrLateHeartbeats(
             String fault, String begins, String why) {
-        var there = fault.strip().replace("HERE", HERE);
+        var there = fault.strip().replace("HERE", TEST_CLASS_NAME);
         for (var network : List.of("latency: 1ms", "latency: 1ms, loss: 2%")) {
             var lines = lines(network, "{ during: 5s..15s, " + there + " }");
             assertThat(lines.getFirst()).endsWith("fault 0 begins: " + begins.strip());
@@ -161,7 +161,7 @@ class SilenceAnalysisTest {
         var patient =
                 "detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 4s, failure: 50s"
                         + " }";
-        var there = fault.strip().replace("HERE", HERE);
+        var there = fault.strip().replace("HERE", TEST_CLASS_NAME);
         var longAfter =
                 IntStream.rangeClosed(1, 8)
                         .mapToObj(seed -> chain(seed, "latency: 1ms, loss: 60%", patient, there))
@@ -271,7 +271,7 @@ class SilenceAnalysisTest {
 
     @Test
     void anEndedFaultIsBlamedWhileItsWorkStillBlocksTheNode() {
-        var chore = "own: { class: " + HERE + ".Chore, node: n1, takes: %s } }";
+        var chore = "own: { class: " + TEST_CLASS_NAME + ".Chore, node: n1, takes: %s } }";
         var many = "{ every: 500ms, for: 1ms, within: 5s..8s, " + chore.formatted("900ms");
         var one = "{ during: 8600ms..8601ms, " + chore.formatted("3s");
         var lines = lines("latency: 1ms", many + ", " + one);

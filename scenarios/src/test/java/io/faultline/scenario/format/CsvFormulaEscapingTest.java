@@ -24,7 +24,7 @@ class CsvFormulaEscapingTest {
                 "P1=3, P1=3"
             })
     void formulasAreEscapedAsTextAndUnescapedToTheOriginal(String text, String cell) {
-        assertThat(CsvFormulaEscaping.guarded(text)).isEqualTo(cell);
-        assertThat(CsvFormulaEscaping.unguarded(cell)).isEqualTo(text);
+        assertThat(CsvFormulaEscaping.escape(text)).isEqualTo(cell);
+        assertThat(CsvFormulaEscaping.unescape(cell)).isEqualTo(text);
     }
 }

@@ -83,14 +83,16 @@ class GuidedPlannerTest {
         return LongStream.rangeClosed(1, 60)
                 .mapToObj(seed -> {
                     var plan = guide.plan(seed);
-                    guide.learn(Optional.of(plan), FEEDBACK);
+                    guide.addToCorpus(Optional.of(plan), FEEDBACK);
                     return plan;
                 })
                 .toList();
     }
 
-    private static List<PlannedFault> generated(Map<String, String> settings) {
-        return plans(parse(settings)).stream().flatMap(it -> it.generated().stream()).toList();
+    private static List<PlannedFault> generatedFaults(Map<String, String> settings) {
+        return plans(parse(settings)).stream()
+                .flatMap(it -> it.generatedFaults().stream())
+                .toList();
     }
 
     @Test
@@ -99,9 +101,9 @@ class GuidedPlannerTest {
 
         assertThat(plans(scenario))
                 .allSatisfy(plan -> {
-                    assertThat(plan.own()).isEqualTo(scenario.faults());
-                    assertThat(plan.generated()).isNotEmpty().hasSizeLessThanOrEqualTo(8);
-                    assertThat(plan.generated())
+                    assertThat(plan.declaredFaults()).isEqualTo(scenario.faults());
+                    assertThat(plan.generatedFaults()).isNotEmpty().hasSizeLessThanOrEqualTo(8);
+                    assertThat(plan.generatedFaults())
                             .extracting(PlannedFault::fault)
                             .noneMatch(it -> it.toString().contains("host4"))
                             .extracting(Kind::name)
@@ -114,13 +116,13 @@ class GuidedPlannerTest {
         var settings = Map.of("swarm", "{ faults: 1, kinds: [isolation, slow-disk] }");
 
         assertThat(plans(parse(settings)))
-                .extracting(it -> it.generated().getFirst().fault())
+                .extracting(it -> it.generatedFaults().getFirst().fault())
                 .allSatisfy(it -> assertThat(((Isolation) it).nodes().role()).isEmpty());
     }
 
     @Test
     void theDefaultKindsIncludeKillsAndConnectionFaultsUnlessExcluded() {
-        assertThat(generated(Map.of("swarm.without", "[connection-reset]")))
+        assertThat(generatedFaults(Map.of("swarm.without", "[connection-reset]")))
                 .extracting(it -> Kind.name(it.fault()))
                 .contains("kill", "connection-delay")
                 .doesNotContain("connection-reset");
@@ -128,7 +130,7 @@ class GuidedPlannerTest {
 
     @Test
     void faultsAreAimedAtEachKnownTrigger() {
-        assertThat(generated(Map.of()).stream().map(PlannedFault::schedule))
+        assertThat(generatedFaults(Map.of()).stream().map(PlannedFault::schedule))
                 .filteredOn(After.class::isInstance)
                 .extracting(it -> ((After) it).pattern().name())
                 .containsOnly("printed", "fsync-started", "port-opened");
@@ -138,13 +140,14 @@ class GuidedPlannerTest {
     void aStartupTriggerIsUsedMostlyInPlansThatRestartAHost() {
         var guide = new GuidedPlanner(parse(Map.of("swarm.kinds", "[kill, pause]")));
         for (int i = 0; i < 10; i++) {
-            guide.learn(Optional.empty(), feedback(Map.of("host2", host(59_000, LINE, FSYNC))));
-            guide.learn(Optional.empty(), feedback(Map.of("host2", host(-1, FSYNC))));
+            guide.addToCorpus(
+                    Optional.empty(), feedback(Map.of("host2", host(59_000, LINE, FSYNC))));
+            guide.addToCorpus(Optional.empty(), feedback(Map.of("host2", host(-1, FSYNC))));
         }
 
         var aimedAtTheLine =
                 LongStream.rangeClosed(1, 200)
-                        .mapToObj(seed -> guide.plan(seed).generated())
+                        .mapToObj(seed -> guide.plan(seed).generatedFaults())
                         .filter(plan -> plan.stream().anyMatch(GuidedPlannerTest::waitsForTheLine))
                         .collect(
                                 Collectors.partitioningBy(
@@ -173,13 +176,13 @@ class GuidedPlannerTest {
                         new Kill(Selector.of(new NodeId("host2"))));
 
         assertThat(plans)
-                .extracting(it -> it.generated().contains(restart))
+                .extracting(it -> it.generatedFaults().contains(restart))
                 .containsOnly(true, false);
     }
 
     @Test
     void aSlowDiskMayStretchAnFsyncToSeconds() {
-        assertThat(generated(Map.of("swarm.kinds", "[slow-disk]")))
+        assertThat(generatedFaults(Map.of("swarm.kinds", "[slow-disk]")))
                 .extracting(it -> ((SlowDisk) it.fault()).factor())
                 .anyMatch(it -> it < 20)
                 .anyMatch(it -> it > 1000);
@@ -189,7 +192,7 @@ class GuidedPlannerTest {
     void aVariationKeepsTheSeedAndTheEarlierFaultsInTheirPositions() {
         var plans = plans(parse(Map.of()));
         var earlier =
-                plans.getFirst().generated().stream()
+                plans.getFirst().generatedFaults().stream()
                         .filter(it -> it.earliest().compareTo(MOMENT) <= 0)
                         .toList();
 
@@ -197,9 +200,9 @@ class GuidedPlannerTest {
         assertThat(plans.stream().skip(1).filter(it -> it.seed() == 1))
                 .isNotEmpty()
                 .allSatisfy(it ->
-                        assertThat(it.generated())
+                        assertThat(it.generatedFaults())
                                 .startsWith(earlier.toArray(PlannedFault[]::new))
-                                .isNotEqualTo(plans.getFirst().generated()));
+                                .isNotEqualTo(plans.getFirst().generatedFaults()));
     }
 
     @Test

@@ -70,7 +70,7 @@ class PrefixReplayTest {
         var guide = new GuidedPlanner(scenario);
         var parent = guide.plan(1);
         var original = trace(scenario, parent);
-        guide.learn(Optional.of(parent), Feedback.of(original, scenario.phases()));
+        guide.addToCorpus(Optional.of(parent), Feedback.of(original, scenario.phases()));
         var variations =
                 LongStream.rangeClosed(2, 100)
                         .mapToObj(guide::plan)
@@ -82,8 +82,8 @@ class PrefixReplayTest {
                 .hasSize(5)
                 .allSatisfy(variation -> {
                     var branch =
-                            variation.generated().stream()
-                                    .filter(it -> !parent.generated().contains(it))
+                            variation.generatedFaults().stream()
+                                    .filter(it -> !parent.generatedFaults().contains(it))
                                     .map(PlannedFault::earliest)
                                     .min(Duration::compareTo)
                                     .orElseThrow();

@@ -12,19 +12,20 @@ class TriggerPatternsTest {
     @Test
     void linesOfOneLoggingStatementHaveOneTemplate() {
         assertThat(
-                        TriggerPatterns.line(
+                        TriggerPatterns.linePattern(
                                 "12:00:01 [pool-3] INFO Sync - Sending a snapshot (full) to 0x4e"))
                 .isEqualTo(
-                        TriggerPatterns.line(
+                        TriggerPatterns.linePattern(
                                 "13:59:00 [pool-1] INFO Sync - Sending a snapshot (full) to 0x7"))
                 .contains("INFO Sync - Sending a snapshot \\(full\\) to");
     }
 
     @Test
     void stackFramesAndLinesOfPureDataHaveNoTemplate() {
-        assertThat(TriggerPatterns.line("\tat com.example.Store.open(Store.java)")).isEmpty();
-        assertThat(TriggerPatterns.line("17 0x2a 3.5")).isEmpty();
-        assertThat(TriggerPatterns.line("")).isEmpty();
+        assertThat(TriggerPatterns.linePattern("\tat com.example.Store.open(Store.java)"))
+                .isEmpty();
+        assertThat(TriggerPatterns.linePattern("17 0x2a 3.5")).isEmpty();
+        assertThat(TriggerPatterns.linePattern("")).isEmpty();
     }
 
     @Test
@@ -52,7 +53,7 @@ class TriggerPatternsTest {
                             .toArray();
             var text = new String(points, 0, points.length);
 
-            TriggerPatterns.line(text).ifPresent(it -> assertThat(text).containsPattern(it));
+            TriggerPatterns.linePattern(text).ifPresent(it -> assertThat(text).containsPattern(it));
             assertThat(text).containsPattern(TriggerPatterns.file(text));
         }
     }

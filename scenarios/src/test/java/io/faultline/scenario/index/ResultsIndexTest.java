@@ -24,7 +24,7 @@ class ResultsIndexTest {
     @TempDir private Path folder;
     private int minute;
 
-    private void results(String name, String text) throws IOException {
+    private void writeResults(String name, String text) throws IOException {
         var file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
@@ -53,22 +53,22 @@ class ResultsIndexTest {
 
     @Test
     void everyKindOfResultHasItsRowTheNewestFirst() throws IOException {
-        results("a/1/report.html", "page");
-        results(
+        writeResults("a/1/report.html", "page");
+        writeResults(
                 "a/1/result.json",
                 "{\"scenario\": \"a\", \"seedText\": \"7\", \"verdict\": \"violated\","
                         + " \"replay\": \"./faultline run a --set 'b=1 2' --seed 7\","
                         + " \"grave\": [\"split-brain\", \"cascade\"], \"run\": {");
-        results(
+        writeResults(
                 "a/search/summary.json",
                 "{\"scenario\": \"a\", \"seeds\": \"1..9\", \"ended\": \"all\", \"exitCode\": 2,"
                         + " \"runs\": {\"all\": 9, \"failed\": 0, \"inconclusive\": 9}}");
-        results(
+        writeResults(
                 "a/sweep/sweep.json",
                 "{\"scenario\": \"a\", \"seeds\": \"1..2\", \"ended\": \"interrupted\", \"cells\"");
-        results("a/shrunk/shrunk.txt", "a, seed 7\nviolated <b>\n");
-        results("a/killed/runs.ndjson", "{}\n");
-        results("a/torn/result.json", "{\"schemaVer");
+        writeResults("a/shrunk/shrunk.txt", "a, seed 7\nviolated <b>\n");
+        writeResults("a/killed/runs.ndjson", "{}\n");
+        writeResults("a/torn/result.json", "{\"schemaVer");
         assertThat(rows())
                 .isEqualTo(
                         """
@@ -83,14 +83,14 @@ class ResultsIndexTest {
 
     @Test
     void directoryNamesAreEscapedInTextAndEncodedInLinks() throws IOException {
-        results("50% <b>#1?/result.json", "{}");
+        writeResults("50% <b>#1?/result.json", "{}");
         assertThat(rows()).contains("|./50%25%20%3Cb%3E%231%3F/result.json|50% &lt;b&gt;#1?|");
     }
 
     @Test
     void anUnfinishedCampaignLinksToItsInterimReport() throws IOException {
-        results("on/runs.ndjson", "{}\n");
-        results("on/sweep.html", "page");
+        writeResults("on/runs.ndjson", "{}\n");
+        writeResults("on/sweep.html", "page");
         assertThat(rows()).contains("unfinished|./on/sweep.html|on|");
     }
 
@@ -102,9 +102,9 @@ class ResultsIndexTest {
 
     @Test
     void resultsOutsideTheDefaultDirectoryCreateNoIndex() throws IOException {
-        var before = Files.exists(ResultsIndex.USUAL);
-        ResultsIndex.renew(folder.resolve("out"));
+        var before = Files.exists(ResultsIndex.DEFAULT_DIRECTORY);
+        ResultsIndex.regenerate(folder.resolve("out"));
         assertThat(folder.resolve("index.html")).doesNotExist();
-        assertThat(Files.exists(ResultsIndex.USUAL)).isEqualTo(before);
+        assertThat(Files.exists(ResultsIndex.DEFAULT_DIRECTORY)).isEqualTo(before);
     }
 }

@@ -28,7 +28,7 @@ class CommandProjectsTest {
     }
 
     private void copy(String language, String... commands) throws IOException {
-        InstalledPrograms.assume(commands);
+        InstalledPrograms.assumeInstalled(commands);
         project = TrialProject.copy(language, directory);
     }
 
@@ -45,7 +45,7 @@ class CommandProjectsTest {
                         "Host: localhost",
                         "programs-up",
                         "but not that any data survives");
-        assertThat(project.run(TrialProject.kill("app")).exitCode()).isZero();
+        assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isZero();
     }
 
     @Test
@@ -85,7 +85,7 @@ class CommandProjectsTest {
                         "form: { username: \"client@example.com\"",
                         "post: /notes/",
                         "select note_text from \\\"Note\\\"");
-        assertThat(project.run(TrialProject.kill("db")).exitCode()).isZero();
+        assertThat(project.run(TrialProject.killSetting("db")).exitCode()).isZero();
     }
 
     @Test
@@ -106,6 +106,6 @@ class CommandProjectsTest {
         assertThat(project.init().output())
                 .contains("example.com/guests/cmd/server", "writes succeed");
         assertThat(project.text()).contains("form: { name: \"$id\" }", "/v1/guests?limit=100000");
-        assertThat(project.run(TrialProject.kill("app")).exitCode()).isOne();
+        assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isOne();
     }
 }

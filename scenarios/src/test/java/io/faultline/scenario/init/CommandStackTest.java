@@ -110,7 +110,7 @@ class CommandStackTest {
         assertThat(text(stack))
                 .contains("manage.py, runserver", "manage.py, migrate", "service: mariadb")
                 .doesNotContain("redis");
-        assertThat(stack.gaps()).singleElement().asString().contains("celery");
+        assertThat(stack.todoItems()).singleElement().asString().contains("celery");
     }
 
     @Test

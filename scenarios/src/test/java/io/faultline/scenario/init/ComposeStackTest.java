@@ -80,7 +80,10 @@ class ComposeStackTest {
 
         assertThat(ScenarioDraft.yaml(stack.settings(false)))
                 .contains("exclude: [web.group_add, admin]");
-        assertThat(stack.gaps()).singleElement().asString().contains("web works without group_add");
+        assertThat(stack.todoItems())
+                .singleElement()
+                .asString()
+                .contains("web works without group_add");
         assertThat(stack.warnings()).singleElement().asString().contains("admin is left out");
         assertThat(stack.addresses()).isEmpty();
     }
@@ -111,7 +114,7 @@ class ComposeStackTest {
 
         assertThat(stack.settings(false))
                 .isEqualTo(Map.of("compose", List.of("base.yml", "admin.yml")));
-        assertThat(stack.account()).contains("Basic YW5uOnNlY3JldA==");
+        assertThat(stack.adminAuthorization()).contains("Basic YW5uOnNlY3JldA==");
     }
 
     @Test

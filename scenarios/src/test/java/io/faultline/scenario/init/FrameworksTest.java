@@ -67,7 +67,7 @@ class FrameworksTest {
         copy("quarkus");
 
         assertThat(init()).contains("post: /stock");
-        assertThat(project.run(TrialProject.kill("app")).exitCode()).isOne();
+        assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isOne();
     }
 
     @Test
@@ -76,17 +76,17 @@ class FrameworksTest {
 
         assertThat(init())
                 .contains("port: 8070", "init: schema.sql", "paymentId", "select id from payments");
-        assertThat(project.run(TrialProject.kill("postgres")).exitCode()).isZero();
+        assertThat(project.run(TrialProject.killSetting("postgres")).exitCode()).isZero();
     }
 
     @Test
     @Tag("quick")
     void dropwizardMigratesBeforeItServes() throws IOException {
-        InstalledPrograms.assume("mvn");
+        InstalledPrograms.assumeInstalled("mvn");
         ServerScenarios.assumeServer(ServiceKind.POSTGRES);
         copy("dropwizard");
 
         assertThat(init()).contains("[db, migrate, guests.yml]", "replicas: 2");
-        assertThat(project.run(TrialProject.kill("app")).exitCode()).isZero();
+        assertThat(project.run(TrialProject.killSetting("app")).exitCode()).isZero();
     }
 }

@@ -148,7 +148,7 @@ class ProjectScenarioTest {
                         scenario.clients().stream().findFirst(), scenario.canBeReplicated());
         return new Draft(
                 scenario.text(choice).replace("\"", ""),
-                scenario.gaps(choice),
+                scenario.todoItems(choice),
                 scenario.warnings(choice));
     }
 

@@ -34,7 +34,10 @@ class SwaggerDocumentTest {
                         .orElseThrow();
 
         assertThat(
-                        new SampleRequest(document.routes().getFirst().below(document.basePath()))
+                        new SampleRequest(
+                                        document.routes()
+                                                .getFirst()
+                                                .withBasePath(document.basePath()))
                                 .settings(Optional.empty()))
                 .isEqualTo(
                         Map.of(

@@ -25,7 +25,7 @@ record TrialProject(Path directory) {
         return new TrialProject(parent.resolve("app"));
     }
 
-    static String kill(String program) {
+    static String killSetting(String program) {
         return "faults=[{ at: 2s, for: 1s, kill: { nodes: [%s] } }]".formatted(program);
     }
 

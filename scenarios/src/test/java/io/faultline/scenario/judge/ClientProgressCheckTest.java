@@ -74,7 +74,7 @@ class ClientProgressCheckTest {
     }
 
     private static final class Story {
-        private record Moment(double time, String actor, Observation what) {}
+        private record Moment(double time, String actor, Observation observation) {}
 
         private final List<Moment> moments = new ArrayList<>();
         private int calls;
@@ -125,7 +125,7 @@ class ClientProgressCheckTest {
             var builder = new TraceBuilder();
             moments.stream()
                     .sorted(Comparator.comparingDouble(Moment::time))
-                    .forEach(it -> builder.by(it.actor, it.time * 1000, it.what));
+                    .forEach(it -> builder.by(it.actor, it.time * 1000, it.observation));
             return builder.build();
         }
 
@@ -142,12 +142,12 @@ class ClientProgressCheckTest {
             return check(DEFAULT, end).judge(true).orElseThrow();
         }
 
-        Judgement strictly(int end) {
+        Judgement strictJudgement(int end) {
             return check(STRICT, end).judge(true).orElseThrow();
         }
 
         String finding(int end) {
-            return check(DEFAULT, end).found().orElseThrow().sentence();
+            return check(DEFAULT, end).undecidedFinding().orElseThrow().sentence();
         }
 
         Optional<Answer> answer(int end) {
@@ -327,9 +327,9 @@ class ClientProgressCheckTest {
                         "client had no successful write from 12.100s to 60.000s; progress is"
                                 + " undecided, because it may be stuck or idle; let a client exit"
                                 + " when it has finished");
-        assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(story.strictJudgement(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(story.finishes("client", 14).answer(60)).contains(Answer.HELD);
-        assertThat(story.check(DEFAULT, 60).found()).isEmpty();
+        assertThat(story.check(DEFAULT, 60).undecidedFinding()).isEmpty();
     }
 
     @Test
@@ -360,7 +360,7 @@ class ClientProgressCheckTest {
     void workingReadsDoNotHideWritesThatHaveStopped() {
         var story = afterFault().calls(0, 60, "read x", OK).writes(12, 13, OK);
         assertThat(story.answer(60)).isEmpty();
-        assertThat(story.check(DEFAULT, 60).found()).isEmpty();
+        assertThat(story.check(DEFAULT, 60).undecidedFinding()).isEmpty();
     }
 
     @Test
@@ -374,7 +374,7 @@ class ClientProgressCheckTest {
     void aClientMayPauseAsLongAsItUsuallyDoes(int end, Answer answer) {
         var story = afterFault().writes(40, 41, OK).writes(80, 81, OK);
         assertThat(story.answer(end)).isEqualTo(Optional.ofNullable(answer));
-        assertThat(story.check(DEFAULT, end).found()).isEmpty();
+        assertThat(story.check(DEFAULT, end).undecidedFinding()).isEmpty();
     }
 
     @Test
@@ -407,7 +407,7 @@ class ClientProgressCheckTest {
                         .call("member", 13, 14, "release l", OK);
         for (var story : List.of(early, late, verifier, leader)) {
             assertThat(story.answer(90)).isEmpty();
-            assertThat(story.check(DEFAULT, 90).found()).isEmpty();
+            assertThat(story.check(DEFAULT, 90).undecidedFinding()).isEmpty();
         }
         assertThat(afterFault().writes(10, 11, OK).finding(90)).contains("from 10.100s to 90.000s");
     }
@@ -455,7 +455,7 @@ class ClientProgressCheckTest {
         var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
         assertThat(story.answer(60)).contains(Answer.HELD);
         assertThat(story.call("client", 14, "write x 2").answer(60)).isEmpty();
-        assertThat(story.strictly(60).finding()).startsWith("client reported no outcome of");
+        assertThat(story.strictJudgement(60).finding()).startsWith("client reported no outcome of");
         assertThat(story.call("client", 1.05, 1.5, "read x", OK).answer(60))
                 .contains(Answer.VIOLATED);
     }
@@ -497,13 +497,14 @@ class ClientProgressCheckTest {
     void everySeriesMustSucceedAfterTheLastFault() {
         var story = afterFault().writes(12, 20, OK).fault("isolation", 20, 22);
         assertThat(story.answer(60)).isEmpty();
-        assertThat(story.strictly(60).finding())
+        assertThat(story.strictJudgement(60).finding())
                 .isEqualTo("no call succeeded after the last fault");
         assertThat(story.calls(22, 60, "read x", OK).answer(60)).isEmpty();
-        assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(story.strictly(60).finding()).startsWith("client had no successful write");
+        assertThat(story.strictJudgement(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(story.strictJudgement(60).finding())
+                .startsWith("client had no successful write");
         assertThat(story.writes(30, 60, OK).answer(60)).contains(Answer.HELD);
-        assertThat(story.strictly(60).answer()).isEqualTo(Answer.HELD);
+        assertThat(story.strictJudgement(60).answer()).isEqualTo(Answer.HELD);
     }
 
     @ParameterizedTest
@@ -531,7 +532,7 @@ class ClientProgressCheckTest {
             }
         }
         assertThat(story.answer(120)).contains(answer);
-        assertThat(story.strictly(120).answer()).isEqualTo(answer);
+        assertThat(story.strictJudgement(120).answer()).isEqualTo(answer);
     }
 
     @Test
@@ -572,7 +573,7 @@ class ClientProgressCheckTest {
                         .call("client", 14, "acquire l");
         assertThat(story.answer(70)).isEmpty();
         assertThat(story.finding(70)).contains("its lease may not have expired");
-        assertThat(story.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(story.strictJudgement(70).answer()).isEqualTo(Answer.VIOLATED);
         assertThat(story.call("holder", 3, 4, "release l", OK).answer(70))
                 .contains(Answer.VIOLATED);
     }
@@ -593,7 +594,7 @@ class ClientProgressCheckTest {
         assertThat(early.answer(20)).contains(Answer.HELD);
         assertThat(early.writes(20, 70, ERROR).answer(70)).isEmpty();
         assertThat(early.finding(70)).contains("may have served the others");
-        assertThat(early.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(early.strictJudgement(70).answer()).isEqualTo(Answer.VIOLATED);
     }
 
     @ParameterizedTest
@@ -647,10 +648,10 @@ class ClientProgressCheckTest {
         var story = afterFault().writes(10, 20, ERROR).call("other", 13, 14, "read x", OK);
         var check = story.check(DEFAULT, 20);
         assertThat(check.judge(true)).isEmpty();
-        assertThat(check.found().orElseThrow().sentence())
+        assertThat(check.undecidedFinding().orElseThrow().sentence())
                 .contains("8 calls failed", "progress is undecided, because 30.100s is allowed");
-        assertThat(check.found().orElseThrow().forbidden()).isEmpty();
-        assertThat(afterFault().writes(10, 20, OK).check(DEFAULT, 20).found()).isEmpty();
+        assertThat(check.undecidedFinding().orElseThrow().resultIfForbidden()).isEmpty();
+        assertThat(afterFault().writes(10, 20, OK).check(DEFAULT, 20).undecidedFinding()).isEmpty();
     }
 
     @ParameterizedTest

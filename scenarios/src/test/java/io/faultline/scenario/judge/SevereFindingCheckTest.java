@@ -148,14 +148,14 @@ class SevereFindingCheckTest {
     })
     void eachKindOfSevereFindingIsInconclusiveUnlessExpectedOrForbidden(String name, String label) {
         var open = label + " is expected or forbidden";
-        assertThat(silent("failures/" + name).verdict().judgements())
+        assertThat(runWithoutExpectations("failures/" + name).verdict().judgements())
                 .anyMatch(judgement ->
                         judgement.name().equals(open) && judgement.answer() == Answer.INCONCLUSIVE);
-        assertThat(silent("failures/" + name + "-fixed").verdict().judgements())
+        assertThat(runWithoutExpectations("failures/" + name + "-fixed").verdict().judgements())
                 .noneMatch(judgement -> judgement.name().equals(open));
     }
 
-    private static Result silent(String name) {
+    private static Result runWithoutExpectations(String name) {
         var text = Catalogue.load().find(name).text();
         var silent = new Source(name, text.substring(0, text.indexOf("\nexpect:") + 1));
         return Run.of(

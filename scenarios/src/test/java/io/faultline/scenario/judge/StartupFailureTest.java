@@ -20,35 +20,40 @@ class StartupFailureTest {
     private static final FaultInjected FAULT = new FaultInjected(0, "crash", "", List.of());
 
     /// A program has ended with an error.
-    private static TraceBuilder failed() {
+    private static TraceBuilder failedTrace() {
         return new TraceBuilder().by("it", 1, new ProgramStarted(1), new ProgramExited(1));
     }
 
     @Test
     void aProgramThatFailsAndStaysDownIsAStartupFailure() {
-        assertThat(StartupFailure.all(failed().build())).hasSize(1);
-        assertThat(StartupFailure.all(failed().by("faults", 2, FAULT).build())).hasSize(1);
+        assertThat(StartupFailure.findAll(failedTrace().build())).hasSize(1);
+        assertThat(StartupFailure.findAll(failedTrace().by("faults", 2, FAULT).build())).hasSize(1);
     }
 
     @Test
     void aProgramThatWorksAfterARestartIsNotAStartupFailure() {
-        assertThat(StartupFailure.all(again().build())).isEmpty();
-        assertThat(StartupFailure.all(again().by("it", 3, new ProgramExited(0)).build())).isEmpty();
+        assertThat(StartupFailure.findAll(restartedTrace().build())).isEmpty();
+        assertThat(
+                        StartupFailure.findAll(
+                                restartedTrace().by("it", 3, new ProgramExited(0)).build()))
+                .isEmpty();
         var crash = new NodeCrashed(new NodeId("it"));
-        assertThat(StartupFailure.all(again().by("it", 3, crash).build())).isEmpty();
-        assertThat(StartupFailure.all(again().by("it", 3, new ProgramExited(1)).build()))
+        assertThat(StartupFailure.findAll(restartedTrace().by("it", 3, crash).build())).isEmpty();
+        assertThat(
+                        StartupFailure.findAll(
+                                restartedTrace().by("it", 3, new ProgramExited(1)).build()))
                 .hasSize(1);
     }
 
     /// It is started again after the first fault.
-    private static TraceBuilder again() {
-        return failed().by("faults", 2, FAULT).by("it", 2, new ProgramStarted(2));
+    private static TraceBuilder restartedTrace() {
+        return failedTrace().by("faults", 2, FAULT).by("it", 2, new ProgramStarted(2));
     }
 
     @Test
     void aProgramThatFailsAfterAFaultIsNotAStartupFailure() {
         var trace = new TraceBuilder().by("faults", 0, FAULT).by("it", 1, new ProgramExited(1));
-        assertThat(StartupFailure.all(trace.build())).isEmpty();
+        assertThat(StartupFailure.findAll(trace.build())).isEmpty();
     }
 
     /// It may say goodbye after that.
@@ -60,7 +65,7 @@ class StartupFailureTest {
                         .by("it", 1, printed("starts"), printed("IOException: no such disk"))
                         .by("it", 1, printed("\tat Disk.open(Disk.java:7)"), printed("stopped"))
                         .by("it", 1, new ProgramExited(1));
-        assertThat(StartupFailure.all(trace.build()).getFirst().sentence())
+        assertThat(StartupFailure.findAll(trace.build()).getFirst().description())
                 .endsWith("with exit code 1: IOException: no such disk; last: stopped");
     }
 

@@ -14,14 +14,17 @@ import org.junit.jupiter.api.Test;
 /// Which threads have not got on when a run ends.
 class StuckThreadTest {
 
-    private static TraceBuilder stuck() {
+    private static TraceBuilder stuckThreadTrace() {
         return new TraceBuilder()
                 .by("server", 1, new ThreadStuck("main", "waits for a lock, at S.java:12"));
     }
 
     @Test
     void aThreadThatStillWaitsAtTheEndOfTheRunIsReported() {
-        var run = stuck().by("server", 2, new ThreadFreed("a")).by("b", 3, new ProgramExited(0));
+        var run =
+                stuckThreadTrace()
+                        .by("server", 2, new ThreadFreed("a"))
+                        .by("b", 3, new ProgramExited(0));
         assertThat(StuckThread.in(run.build()).orElseThrow().judgement().finding())
                 .isEqualTo(
                         "thread 'main' of server waits for a lock, at S.java:12, until the run"
@@ -30,9 +33,9 @@ class StuckThreadTest {
 
     @Test
     void aThreadIsNotReportedIfItResumedOrItsProgramEnded() {
-        var freed = stuck().by("server", 2, new ThreadFreed("main"));
-        var exited = stuck().by("server", 2, new ProgramExited(0));
-        var crashed = stuck().by("faults", 2, new NodeCrashed(new NodeId("server")));
+        var freed = stuckThreadTrace().by("server", 2, new ThreadFreed("main"));
+        var exited = stuckThreadTrace().by("server", 2, new ProgramExited(0));
+        var crashed = stuckThreadTrace().by("faults", 2, new NodeCrashed(new NodeId("server")));
         assertThat(StuckThread.in(freed.build())).isEmpty();
         assertThat(StuckThread.in(exited.build())).isEmpty();
         assertThat(StuckThread.in(crashed.build())).isEmpty();

@@ -30,7 +30,7 @@ class UndetectedOutageTest {
               - { at: 5s, crash: { nodes: [n1] } }
             """;
 
-    private static Judgement never(String label, Map<String, String> changes) {
+    private static Judgement neverJudgement(String label, Map<String, String> changes) {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
                         .parse(
@@ -54,6 +54,6 @@ class UndetectedOutageTest {
     void aRunThatEndsBeforeTheOutageIsDetectedIsInconclusive(
             String label, String change, Answer expected) {
         var words = change.split("=");
-        assertThat(never(label, Map.of(words[0], words[1])).answer()).isEqualTo(expected);
+        assertThat(neverJudgement(label, Map.of(words[0], words[1])).answer()).isEqualTo(expected);
     }
 }

@@ -77,15 +77,16 @@ class ScenarioExtensionTest {
                 .contains("node-crashed", "1.000s");
         var lines = message.lines().toList().reversed();
         assertThat(Path.of(URI.create(lines.get(1).replace("report: ", "")))).isNotEmptyFile();
-        assertThat(violation(message, "replay: ", elsewhere)).contains("1.000s", "crash");
-        var rerun = violation(message, "reproduce: ", elsewhere);
+        assertThat(runSuggestedCommand(message, "replay: ", elsewhere)).contains("1.000s", "crash");
+        var rerun = runSuggestedCommand(message, "reproduce: ", elsewhere);
         assertThat(rerun)
                 .contains("VIOLATED", "seed 7", "faultline.args")
                 .doesNotContain("./faultline");
     }
 
     /// Runs the command after a label in a shell without `faultline`, and returns its output.
-    private static String violation(String message, String label, Path directory) throws Exception {
+    private static String runSuggestedCommand(String message, String label, Path directory)
+            throws Exception {
         var line = message.lines().filter(it -> it.startsWith(label)).findFirst().orElseThrow();
         var shell = new ProcessBuilder("/bin/sh", "-c", line.substring(label.length()));
         shell.environment().put("PATH", directory.toString());

@@ -52,21 +52,21 @@ class LintRuleTest {
     static void lintTheCatalogue() {
         for (var source : Catalogue.load().all()) {
             var written = new ScenarioParser(Judge.VOCABULARY).read(source, Map.of());
-            CATALOGUE.put(source, found(written).stream().distinct().toList());
+            CATALOGUE.put(source, violatedRules(written).stream().distinct().toList());
         }
     }
 
     /// What a rule finds, and what comes of it.
     ///
     /// @param settings of both
-    /// @param ill of the one that the rule finds
-    /// @param well of the twin, in place of these
+    /// @param faultySettings of the one that the rule finds
+    /// @param healthySettings of the twin, in place of these
     /// @param harm what is measured; more of the one than of the twin
     private record Twins(
             Class<? extends LintRule> rule,
             Map<String, String> settings,
-            Map<String, String> ill,
-            Map<String, String> well,
+            Map<String, String> faultySettings,
+            Map<String, String> healthySettings,
             ToDoubleFunction<Result> harm) {
 
         String name() {
@@ -340,24 +340,23 @@ class LintRuleTest {
         return stopped - elected;
     }
 
-    private static ParsedScenario written(
-            Map<String, String> settings, Map<String, String> others) {
+    private static ParsedScenario parse(Map<String, String> settings, Map<String, String> others) {
         var all = new LinkedHashMap<>(settings);
         all.putAll(others);
         return new ScenarioParser(Judge.VOCABULARY).read(new Source("twin.yaml", SYSTEM), all);
     }
 
-    private static List<String> found(ParsedScenario written) {
+    private static List<String> violatedRules(ParsedScenario written) {
         return LintRule.checkAll(written).stream().map(Contradiction::rule).toList();
     }
 
     @ParameterizedTest
     @MethodSource("twins")
     void eachRuleFlagsAHarmfulScenarioButNotItsCorrectedVariant(Twins twins) {
-        var ill = written(twins.settings, twins.ill);
-        var well = written(twins.settings, twins.well);
-        assertThat(found(ill)).contains(twins.name());
-        assertThat(found(well)).doesNotContain(twins.name());
+        var ill = parse(twins.settings, twins.faultySettings);
+        var well = parse(twins.settings, twins.healthySettings);
+        assertThat(violatedRules(ill)).contains(twins.name());
+        assertThat(violatedRules(well)).doesNotContain(twins.name());
         assertThat(twins.harm.applyAsDouble(Run.of(ill.scenario(), "", "").result()))
                 .isGreaterThan(twins.harm.applyAsDouble(Run.of(well.scenario(), "", "").result()));
     }
@@ -369,8 +368,8 @@ class LintRuleTest {
     @Tag("slow")
     @Tag("mutants")
     void eachRemedyRemovesTheContradictionAndItsHarm(Twins twins) {
-        var ill = written(twins.settings, twins.ill);
-        var before = found(ill);
+        var ill = parse(twins.settings, twins.faultySettings);
+        var before = violatedRules(ill);
         var remedies =
                 LintRule.checkAll(ill).stream()
                         .filter(found -> found.rule().equals(twins.name()))
@@ -378,14 +377,14 @@ class LintRuleTest {
                         .toList();
         assertThat(remedies).isNotEmpty();
         double worst = harm(twins, ill);
-        double best = harm(twins, written(twins.settings, twins.well));
+        double best = harm(twins, parse(twins.settings, twins.healthySettings));
         for (var remedy : remedies) {
-            var repaired = RemedyVerifierTest.applied(ill, remedy);
-            assertThat(found(repaired)).doesNotContain(twins.name()).isSubsetOf(before);
+            var repaired = RemedyVerifierTest.applyRemedy(ill, remedy);
+            assertThat(violatedRules(repaired)).doesNotContain(twins.name()).isSubsetOf(before);
             if (twins.rule != BarrierNeverFirst.class) {
                 double limit =
                         remedy.equals(remedies.getFirst()) ? best + (worst - best) / 10 : worst;
-                assertThat(harm(twins, repaired)).as(remedy.sentence()).isLessThan(limit);
+                assertThat(harm(twins, repaired)).as(remedy.description()).isLessThan(limit);
             }
         }
     }
@@ -394,7 +393,7 @@ class LintRuleTest {
     void everyScenarioOfTheCatalogueCanBeRepaired() {
         CATALOGUE.forEach((source, rules) -> {
             if (!rules.isEmpty()) {
-                RemedyVerifierTest.repaired(
+                RemedyVerifierTest.repairUntilClean(
                         new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()));
             }
         });
@@ -458,7 +457,7 @@ class LintRuleTest {
             Map<String, String> system, Map.Entry<String, String> other) {
         var settings = new LinkedHashMap<>(FIVE_CRASHES);
         settings.putAll(system);
-        var changed = written(settings, Map.of(other.getKey(), other.getValue()));
+        var changed = parse(settings, Map.of(other.getKey(), other.getValue()));
         boolean isIdle =
                 LintRule.checkAll(changed).stream()
                         .filter(found -> found.rule().equals("without-effect"))
@@ -470,7 +469,7 @@ class LintRuleTest {
         assertThat(Run.of(changed.scenario(), "", "").result().fingerprint())
                 .as("%s %s", system, other)
                 .isEqualTo(
-                        Run.of(written(settings, Map.of()).scenario(), "", "")
+                        Run.of(parse(settings, Map.of()).scenario(), "", "")
                                 .result()
                                 .fingerprint());
         return Optional.of(other.getKey());
@@ -552,7 +551,7 @@ class LintRuleTest {
     void aRetryStormIsReportedExactlyIfTheSystemDoesNotRecover(
             boolean isFound, String rate, String clients) {
         var written =
-                written(
+                parse(
                         Map.of(
                                 "topology", "{ partitions: 1 }",
                                 "phases", "{ chaos: 30s, quiet: 90s }",
@@ -564,7 +563,7 @@ class LintRuleTest {
                                 "workload",
                                 "{ rate: %s, service: 25ms, workers: 1, clients: %s }"
                                         .formatted(rate, clients)));
-        assertThat(found(written).contains("retries-feed-overload")).isEqualTo(isFound);
+        assertThat(violatedRules(written).contains("retries-feed-overload")).isEqualTo(isFound);
         assertThat(Run.of(written.scenario(), "", "").result().verdict().answer())
                 .isEqualTo(isFound ? Answer.VIOLATED : Answer.HELD);
     }
@@ -581,7 +580,7 @@ class LintRuleTest {
             })
     void predictedFalseSuspicionsAreWithinThirtyPercentOfTheMeasuredCount(String detector) {
         var written =
-                written(
+                parse(
                         Map.of(
                                 "topology.network.jitter", "exponential(mean=50ms)",
                                 "topology.network.loss", "10%"),
@@ -623,12 +622,13 @@ class LintRuleTest {
                 .singleElement()
                 .satisfies(lease -> {
                     assertThat(lease.inequality()).isEqualTo("valid 40s > lasts 30s");
-                    assertThat(lease.remedy()).isEqualTo("set protocol.leadership.valid to 25s");
+                    assertThat(lease.describeRemedies())
+                            .isEqualTo("set protocol.leadership.valid to 25s");
                     assertThat(lease.settings())
                             .extracting(
                                     Contradiction.Setting::path,
                                     Contradiction.Setting::value,
-                                    Contradiction.Setting::where)
+                                    Contradiction.Setting::location)
                             .containsExactly(
                                     tuple(
                                             "protocol.leadership.valid",

@@ -42,17 +42,17 @@ class RemedyVerifierTest {
     }
 
     /// Follows the printed sentence, as a user does.
-    static ParsedScenario applied(ParsedScenario written, Remedy remedy) {
+    static ParsedScenario applyRemedy(ParsedScenario written, Remedy remedy) {
         var changes = new LinkedHashMap<String, Optional<String>>();
-        for (var step : remedy.sentence().split(" and ")) {
+        for (var step : remedy.description().split(" and ")) {
             var words = step.split(" ", 2)[1].split(" to ", 2);
             changes.put(words[0], words.length == 1 ? Optional.empty() : Optional.of(words[1]));
         }
-        return written.with(changes);
+        return written.withChanges(changes);
     }
 
     /// Applies the first remedy until lint passes; each must remove a contradiction.
-    static ParsedScenario repaired(ParsedScenario written) {
+    static ParsedScenario repairUntilClean(ParsedScenario written) {
         var found = LintRule.checkAll(written);
         if (found.isEmpty()) {
             return written;
@@ -60,11 +60,11 @@ class RemedyVerifierTest {
         var first = found.getFirst();
         assertThat(first.remedies()).as("%s: %s", written.scenario().name(), first).isNotEmpty();
         for (var remedy : first.remedies()) {
-            assertThat(LintRule.violations(applied(written, remedy)))
-                    .as(remedy.sentence())
+            assertThat(LintRule.unverifiedContradictions(applyRemedy(written, remedy)))
+                    .as(remedy.description())
                     .hasSizeLessThan(found.size());
         }
-        return repaired(applied(written, first.remedies().getFirst()));
+        return repairUntilClean(applyRemedy(written, first.remedies().getFirst()));
     }
 
     private static double metric(ParsedScenario written, String name) {
@@ -82,7 +82,9 @@ class RemedyVerifierTest {
     ///
     /// @param isBounded whether no harm at all may remain; otherwise it must decrease
     private record Trouble(
-            ParsedScenario written, ToDoubleFunction<ParsedScenario> harm, boolean isBounded) {}
+            ParsedScenario parsedScenario,
+            ToDoubleFunction<ParsedScenario> harm,
+            boolean isBounded) {}
 
     /// Random faults and networks that outlast a protocol's timeouts.
     private static List<Trouble> troubles(String protocol, Duration noticed, Random random) {
@@ -127,18 +129,21 @@ class RemedyVerifierTest {
     }
 
     /// @return the remedies that were followed
-    private static List<Remedy> followAll(String protocol, Duration noticed) {
+    private static List<Remedy> followAllRemedies(String protocol, Duration noticed) {
         var random = new Random(protocol.hashCode());
         var followed = new ArrayList<Remedy>();
         for (int round = 0; round < ROUNDS; round++) {
             for (var trouble : troubles(protocol, noticed, random)) {
-                var found = LintRule.checkAll(trouble.written());
+                var found = LintRule.checkAll(trouble.parsedScenario());
                 if (!found.isEmpty()) {
                     double limit =
                             trouble.isBounded()
                                     ? 1
-                                    : trouble.harm().applyAsDouble(trouble.written());
-                    assertThat(trouble.harm().applyAsDouble(repaired(trouble.written())))
+                                    : trouble.harm().applyAsDouble(trouble.parsedScenario());
+                    assertThat(
+                                    trouble.harm()
+                                            .applyAsDouble(
+                                                    repairUntilClean(trouble.parsedScenario())))
                             .as("%s: %s", protocol, found)
                             .isLessThan(limit);
                     followed.addAll(found.getFirst().remedies());
@@ -153,7 +158,7 @@ class RemedyVerifierTest {
         var advised = new TreeSet<String>();
         for (var preset : Presets.names()) {
             var noticed = Presets.named(preset).noticed().orElse(Duration.ofSeconds(20));
-            for (var remedy : followAll("{ preset: " + preset + " }", noticed)) {
+            for (var remedy : followAllRemedies("{ preset: " + preset + " }", noticed)) {
                 assertThat(remedy.values().keySet())
                         .as(preset)
                         .isSubsetOf(Presets.parameters(preset).keySet());
@@ -189,7 +194,7 @@ class RemedyVerifierTest {
                 "leadership: lowest-id"
             })
     void remediesWorkForEachKindOfDetectorAndLeadership(String part) {
-        assertThat(followAll("{ " + part + " }", Duration.ofSeconds(7))).isNotEmpty();
+        assertThat(followAllRemedies("{ " + part + " }", Duration.ofSeconds(7))).isNotEmpty();
     }
 
     @Test
@@ -205,11 +210,11 @@ class RemedyVerifierTest {
                 .isEqualTo(
                         "a pause of 20s + broker.heartbeat.interval.ms 2s >"
                                 + " broker.session.timeout.ms 20100ms");
-        assertThat(found.remedy()).isEqualTo("set broker.session.timeout.ms to 22000");
+        assertThat(found.describeRemedies()).isEqualTo("set broker.session.timeout.ms to 22000");
         assertThat(found.settings().getFirst().path()).isEqualTo("broker.session.timeout.ms");
-        assertThat(found.settings().getFirst().where()).isEqualTo("a.yaml:5:60");
+        assertThat(found.settings().getFirst().location()).isEqualTo("a.yaml:5:60");
         assertThat(metric(written, "false.failures")).isPositive();
-        assertThat(metric(repaired(written), "false.failures")).isZero();
+        assertThat(metric(repairUntilClean(written), "false.failures")).isZero();
     }
 
     @Test
@@ -245,7 +250,7 @@ class RemedyVerifierTest {
                         "phases: { chaos: 2m }",
                         "faults: [{ at: 5s, for: 1m, pause: { nodes: [coordinator] } }]");
         assertThat(LintRule.checkAll(written))
-                .extracting(Contradiction::remedy)
+                .extracting(Contradiction::describeRemedies)
                 .containsExactly(remedy);
     }
 
@@ -261,7 +266,7 @@ class RemedyVerifierTest {
                 .singleElement()
                 .satisfies(found -> {
                     assertThat(found.remedies()).isEmpty();
-                    assertThat(found.remedy()).startsWith("none found");
+                    assertThat(found.describeRemedies()).startsWith("none found");
                 });
     }
 
@@ -272,7 +277,8 @@ class RemedyVerifierTest {
                         "programs: { late: { main: %s, starts: 1m } }"
                                 .formatted(Late.class.getName().replace("$", "$$")),
                         "phases: { chaos: 10s }");
-        assertThat(repaired(written).scenario().phases().quiet()).isEqualTo(Duration.ofSeconds(80));
+        assertThat(repairUntilClean(written).scenario().phases().quiet())
+                .isEqualTo(Duration.ofSeconds(80));
     }
 
     /// Only named, never run.
@@ -302,6 +308,6 @@ class RemedyVerifierTest {
                                 .formatted(settings));
         assertThat(LintRule.checkAll(written)).hasSize(isReported ? 1 : 0);
         assertThat(count(written, "checkpoint-written") == 0).isEqualTo(isReported);
-        assertThat(count(repaired(written), "checkpoint-aborted")).isZero();
+        assertThat(count(repairUntilClean(written), "checkpoint-aborted")).isZero();
     }
 }

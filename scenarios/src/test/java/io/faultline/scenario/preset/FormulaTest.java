@@ -34,6 +34,6 @@ class FormulaTest {
         "= 1050ms // tick * tick,1s",
     })
     void aFormulaComputesASettingFromTheParameters(String formula, String setting) {
-        assertThat(new Formula(formula).fill(PARAMETERS)).isEqualTo(setting);
+        assertThat(new Formula(formula).evaluateToText(PARAMETERS)).isEqualTo(setting);
     }
 }

@@ -42,9 +42,9 @@ class PresetsTest {
     private static final int SEEDS = PRECISE ? 200 : 50;
 
     /// How late the slowest one is at least, in percent of the time that the system gives.
-    private static final int LATE = PRECISE ? 95 : 90;
+    private static final int MIN_SLOWEST_PERCENT = PRECISE ? 95 : 90;
 
-    private static ParsedScenario written(String protocol, List<String> remarks) {
+    private static ParsedScenario parse(String protocol, List<String> remarks) {
         var text =
                 """
                 apiVersion: faultline/v2
@@ -59,7 +59,7 @@ class PresetsTest {
     }
 
     private static Scenario scenario(String protocol) {
-        return written(protocol, new ArrayList<>()).scenario();
+        return parse(protocol, new ArrayList<>()).scenario();
     }
 
     @Test
@@ -113,7 +113,7 @@ class PresetsTest {
     @Test
     void behaviourThatAPresetOmitsIsListedInARemark() {
         var remarks = new ArrayList<String>();
-        written("{ preset: patroni }", remarks);
+        parse("{ preset: patroni }", remarks);
         assertThat(remarks)
                 .containsExactly(
                         "preset 'patroni' models only part of the system; it omits the 1 s to 1.5 s"
@@ -139,7 +139,7 @@ class PresetsTest {
                     """)
     void aParameterThatTheSystemClampsIsReportedInARemark(String preset, String remark) {
         var remarks = new ArrayList<String>();
-        written("{ preset: " + preset + " }", remarks);
+        parse("{ preset: " + preset + " }", remarks);
         remarks.removeIf(it -> it.contains("it omits"));
         if (remark == null) {
             assertThat(remarks).isEmpty();
@@ -155,7 +155,7 @@ class PresetsTest {
     @ParameterizedTest
     @MethodSource("names")
     void everyPresetPassesLint(String name) {
-        assertThat(LintRule.checkAll(written("{ preset: " + name + " }", new ArrayList<>())))
+        assertThat(LintRule.checkAll(parse("{ preset: " + name + " }", new ArrayList<>())))
                 .isEmpty();
     }
 
@@ -166,7 +166,7 @@ class PresetsTest {
         assertThat(Presets.parameters(name).keySet())
                 .allSatisfy(parameter ->
                         assertThat(Presets.formulas(name).values())
-                                .anyMatch(formula -> formula.goesBy(parameter)));
+                                .anyMatch(formula -> formula.refersTo(parameter)));
     }
 
     /// What a preset does can be looked up: in a fixed version, whose lines do not move.
@@ -194,16 +194,16 @@ class PresetsTest {
     @Tag("slow")
     void theSlowestDetectionIsCloseToTheSystemsDocumentedBound(String name) {
         var noticed = Presets.named(name).noticed().orElseThrow();
-        assertThat(slowest(name, noticed, SEEDS))
+        assertThat(slowestDetection(name, noticed, SEEDS))
                 .isLessThanOrEqualTo(noticed)
-                .isGreaterThan(noticed.multipliedBy(LATE).dividedBy(100));
+                .isGreaterThan(noticed.multipliedBy(MIN_SLOWEST_PERCENT).dividedBy(100));
     }
 
     /// Silence of 18.4 times the mean interval between news, which is 1 s to 2 s, and the time for
     /// the last heartbeat to go round.
     @Test
     void cassandrasSlowestDetectionTakesBetween20And38Seconds() {
-        assertThat(slowest("cassandra", 12, Duration.ofSeconds(38), 20))
+        assertThat(slowestDetection("cassandra", 12, Duration.ofSeconds(38), 20))
                 .isBetween(Duration.ofSeconds(20), Duration.ofSeconds(38));
     }
 
@@ -213,28 +213,28 @@ class PresetsTest {
     @Tag("slow")
     void redisClusterDetectionIncludesTheTimeForFailureReportsToSpread() {
         var suspicion = Duration.ofMillis(22_500);
-        assertThat(slowest("redis-cluster", 12, suspicion, SEEDS))
-                .isBetween(suspicion.multipliedBy(LATE).dividedBy(100), suspicion);
-        assertThat(slowest("redis-cluster", 3, suspicion, 200))
+        assertThat(slowestDetection("redis-cluster", 12, suspicion, SEEDS))
+                .isBetween(suspicion.multipliedBy(MIN_SLOWEST_PERCENT).dividedBy(100), suspicion);
+        assertThat(slowestDetection("redis-cluster", 3, suspicion, 200))
                 .isStrictlyBetween(suspicion, suspicion.plusMillis(7500));
     }
 
     /// The longest detection time over many seeds. Where peers report a failure, the first reports
     /// of eleven are rarely late, so a cluster in which both remaining peers must report is tried
     /// too.
-    private static Duration slowest(String name, Duration noticed, int seeds) {
+    private static Duration slowestDetection(String name, Duration noticed, int seeds) {
         var sizes =
                 switch (Presets.named(name).protocol().leadership()) {
                     case Fixed _ -> Stream.of(3, 12);
                     case Lease _ -> Stream.of(2);
                     default -> Stream.of(3);
                 };
-        return sizes.map(size -> slowest(name, size, noticed, seeds))
+        return sizes.map(size -> slowestDetection(name, size, noticed, seeds))
                 .max(Duration::compareTo)
                 .orElseThrow();
     }
 
-    private static Duration slowest(String name, int size, Duration noticed, int seeds) {
+    private static Duration slowestDetection(String name, int size, Duration noticed, int seeds) {
         var leadership = Presets.named(name).protocol().leadership();
         boolean isLed = !(leadership instanceof Fixed);
         var text =
@@ -250,7 +250,7 @@ class PresetsTest {
                         .formatted(
                                 size,
                                 name,
-                                successor(leadership),
+                                leadershipSetting(leadership),
                                 Durations.print(noticed.multipliedBy(2).plusSeconds(2)),
                                 Durations.print(noticed),
                                 isLed ? "crash" : "isolation");
@@ -259,14 +259,18 @@ class PresetsTest {
         long slowest = 0;
         for (int seed = 0; seed < seeds; seed++) {
             var trace = Run.of(scenario.withSeed(seed), "", "").result().trace();
-            long gone = first(FaultInjected.class, 0, trace);
-            slowest = Math.max(slowest, first(sign(leadership), gone, trace) - gone);
+            long gone = firstObservationNanos(FaultInjected.class, 0, trace);
+            slowest =
+                    Math.max(
+                            slowest,
+                            firstObservationNanos(detectionObservationType(leadership), gone, trace)
+                                    - gone);
         }
         return Duration.ofNanos(slowest);
     }
 
     /// What shows that the leader or another partition is missed.
-    private static Class<?> sign(Leadership leadership) {
+    private static Class<?> detectionObservationType(Leadership leadership) {
         return switch (leadership) {
             case Election _ -> VoteAsked.class;
             case Fixed _ -> StatusChanged.class;
@@ -274,7 +278,7 @@ class PresetsTest {
         };
     }
 
-    private static long first(Class<?> kind, long since, Trace trace) {
+    private static long firstObservationNanos(Class<?> kind, long since, Trace trace) {
         return trace.stream()
                 .filter(seen -> kind.isInstance(seen.what()) && seen.time().nanos() >= since)
                 .findFirst()
@@ -284,7 +288,7 @@ class PresetsTest {
     }
 
     /// Of several who wait for chance, the first one would seldom be late.
-    private static String successor(Leadership leadership) {
+    private static String leadershipSetting(Leadership leadership) {
         return switch (leadership) {
             case Election _ -> ", leadership: { first: n0, ineligible: [n2] }";
             case Lease _ -> ", leadership: { first: n0 }";

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 /// break, and `§ NAME ¶` begins another file.
 class SettingsFileTest {
 
-    private static final String READ =
+    private static final String READ_CASES =
             """
             pekko | application.conf | pekko.cluster {¶ failure-detector.acceptable-heartbeat-pause = 7 s¶ split-brain-resolver { stable-after = 2 minutes }¶} | acceptable-heartbeat-pause=7s, stable-after=2m
             pekko | application.conf | threshold = 3¶akka.cluster.failure-detector.threshold = 12.0¶akka.remote.watch-failure-detector.threshold = 4 | threshold=12
@@ -92,7 +92,10 @@ class SettingsFileTest {
                 YamlReader.read(
                         "s.yaml", "{ kind: %s, file: %s }".formatted(preset, name), problems);
         var inputs =
-                new DataFiles(Optional.of(folder), problems, remark -> remarks.add(local(remark)));
+                new DataFiles(
+                        Optional.of(folder),
+                        problems,
+                        remark -> remarks.add(stripDirectory(remark)));
         var values = new TreeMap<String, String>();
         ChosenPreset.read(given.orElseThrow(), inputs)
                 .orElseThrow()
@@ -101,16 +104,16 @@ class SettingsFileTest {
         return values;
     }
 
-    private String local(String text) {
+    private String stripDirectory(String text) {
         return text.replace(folder + File.separator, "");
     }
 
     private List<String> errors() {
-        return problems.sorted().stream().map(Problem::toString).map(this::local).toList();
+        return problems.sorted().stream().map(Problem::toString).map(this::stripDirectory).toList();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = READ)
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = READ_CASES)
     void aFileIsReadAsItsSystemReadsItHoweverItWasSaved(
             String preset, String name, String text, String values) throws IOException {
         var read = read(preset, name, text);
@@ -224,7 +227,7 @@ class SettingsFileTest {
         var random = new Random(1);
         var noise = "{}[]()<>\"'\\$#=:;,.¶ ";
         int rounds = Boolean.getBoolean("validation") ? 300 : 4;
-        for (var row : READ.lines().map(line -> line.split(" \\| ")).toList()) {
+        for (var row : READ_CASES.lines().map(line -> line.split(" \\| ")).toList()) {
             for (int i = 0; i < rounds; i++) {
                 var text = new StringBuilder(row[2].split("§")[0]);
                 text.setCharAt(

@@ -37,7 +37,8 @@ import javax.tools.ToolProvider;
 class AssertionCallsTest {
 
     private static final List<Path> SDK =
-            ClassPath.of(Path.of("target/antithesis").toAbsolutePath() + "/*", "the test").places();
+            ClassPath.of(Path.of("target/antithesis").toAbsolutePath() + "/*", "the test")
+                    .entries();
 
     private static final String BANK =
             """
@@ -93,31 +94,31 @@ class AssertionCallsTest {
                                     null,
                                     "-proc:none",
                                     "-cp",
-                                    withSdk(directory),
+                                    classPathWithSdk(directory),
                                     file.toString()))
                     .isZero();
         }
     }
 
-    private static String withSdk(Path place) {
+    private static String classPathWithSdk(Path place) {
         return Stream.concat(Stream.of(place), SDK.stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static Assertions in(String classPath) {
+    private static Assertions assertionsIn(String classPath) {
         return AssertionCalls.in(List.of(ClassPath.of(classPath, "the test")));
     }
 
     private static Sketch program(String main, String arguments) {
         return Scenario.v2("bank")
-                .with("programs.classPath", (Object) withSdk(folder.resolve(main)))
+                .with("programs.classPath", (Object) classPathWithSdk(folder.resolve(main)))
                 .with("programs.bank.main", main)
                 .with("programs.bank.arguments", arguments)
                 .chaos("2s");
     }
 
-    private static Sketch restarted(String behaviour) {
+    private static Sketch restartScenario(String behaviour) {
         return program("Bank", "[" + behaviour + "]")
                 .fault("{ at: 1s, for: 100ms, kill: { nodes: [bank] } }");
     }
@@ -143,24 +144,24 @@ class AssertionCallsTest {
 
     @Test
     void assertionsAreFoundInTheCodeWhateverTheirDetailsCompute() {
-        var found = in(withSdk(folder.resolve("Bank")));
-        assertThat(found.known())
+        var found = assertionsIn(classPathWithSdk(folder.resolve("Bank")));
+        assertThat(found.knownAssertions())
                 .map(Object::toString)
                 .containsExactly(
                         "always \"balance\"",
                         "sometimes \"even\"",
                         "reachable \"open\"",
                         "unreachable \"overdrawn\"");
-        assertThat(found.unnamed()).isEmpty();
+        assertThat(found.unnamedCalls()).isEmpty();
     }
 
     @Test
     void assertionsOfAnEarlierBuildAreForgotten(@TempDir Path place) throws IOException {
         var bank = Files.copy(folder.resolve("Bank/Bank.class"), place.resolve("Bank.class"));
-        assertThat(in(withSdk(place)).known()).hasSize(4);
+        assertThat(assertionsIn(classPathWithSdk(place)).knownAssertions()).hasSize(4);
         Files.delete(bank);
         Files.setLastModifiedTime(place, FileTime.from(Instant.now().plusSeconds(1)));
-        assertThat(in(withSdk(place)).known()).isEmpty();
+        assertThat(assertionsIn(classPathWithSdk(place)).knownAssertions()).isEmpty();
     }
 
     @Test
@@ -180,7 +181,7 @@ class AssertionCallsTest {
                         place.resolve("fat.jar"),
                         "",
                         Map.of("BOOT-INF/lib/sdk.jar", sdk, "BOOT-INF/lib/bank.jar", bank));
-        assertThat(in(fat.toString()).known()).hasSize(4);
+        assertThat(assertionsIn(fat.toString()).knownAssertions()).hasSize(4);
     }
 
     @Test
@@ -191,25 +192,25 @@ class AssertionCallsTest {
                         place.resolve("bank.jar"),
                         urls,
                         Map.of("Bank.class", folder.resolve("Bank/Bank.class")));
-        assertThat(in(bank.toString()).known()).hasSize(4);
+        assertThat(assertionsIn(bank.toString()).knownAssertions()).hasSize(4);
         assertThat(
                         answers(
-                                restarted("forgetful")
+                                restartScenario("forgetful")
                                         .with("programs.classPath", (Object) bank.toString())))
                 .containsEntry("always \"balance\"", Answer.VIOLATED);
     }
 
     @Test
     void aFalseAlwaysIsAViolationEvenAfterAnUnfinishedLine() {
-        assertThat(answers(restarted("forgetful")))
+        assertThat(answers(restartScenario("forgetful")))
                 .containsEntry("always \"balance\"", Answer.VIOLATED);
-        assertThat(answers(restarted("sound"))).doesNotContainValue(Answer.VIOLATED);
+        assertThat(answers(restartScenario("sound"))).doesNotContainValue(Answer.VIOLATED);
     }
 
     @Test
     void assertionsCountWhenTheProgramHasThemWrittenToItsOwnFile() {
         var own =
-                restarted("forgetful")
+                restartScenario("forgetful")
                         .with(
                                 "programs.bank.environment",
                                 "{ ANTITHESIS_SDK_LOCAL_OUTPUT: sdk.jsonl }");

@@ -21,7 +21,7 @@ class ClassPathTest {
         for (var file : new String[] {"b.jar", "a.JAR", "notes.txt"}) {
             Files.createFile(folder.resolve(file));
         }
-        assertThat(ClassPath.of(folder + File.pathSeparator + folder + "/*", "--cp").places())
+        assertThat(ClassPath.of(folder + File.pathSeparator + folder + "/*", "--cp").entries())
                 .containsExactly(folder, folder.resolve("a.JAR"), folder.resolve("b.jar"));
     }
 

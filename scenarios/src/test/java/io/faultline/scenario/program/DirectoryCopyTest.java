@@ -87,7 +87,8 @@ class DirectoryCopyTest {
         link(source.resolve("current"), "v1");
         link(source.resolve("up"), "..");
         var copy = copy(source);
-        assertThat(copy.throughLinks(root.resolve("current/id"))).isEqualTo(root.resolve("v1/id"));
-        assertThat(copy.throughLinks(root.resolve("up/id"))).isEqualTo(root.resolve("id"));
+        assertThat(copy.resolveCopiedLinks(root.resolve("current/id")))
+                .isEqualTo(root.resolve("v1/id"));
+        assertThat(copy.resolveCopiedLinks(root.resolve("up/id"))).isEqualTo(root.resolve("id"));
     }
 }

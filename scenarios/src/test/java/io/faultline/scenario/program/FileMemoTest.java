@@ -38,12 +38,12 @@ class FileMemoTest {
     @Test
     void aMainClassIsFoundOnceItHasBeenCompiled() throws IOException {
         var main = new MainClass("App", List.of(directory));
-        assertThat(main.mistake()).get().asString().startsWith("there is no class 'App'");
+        assertThat(main.validationError()).get().asString().startsWith("there is no class 'App'");
 
         try (var compiled = FileMemoTest.class.getResourceAsStream("FileMemoTest.class")) {
             Files.copy(compiled, directory.resolve("App.class"));
         }
 
-        assertThat(main.mistake()).contains("the class 'App' has no main method");
+        assertThat(main.validationError()).contains("the class 'App' has no main method");
     }
 }

@@ -47,7 +47,7 @@ class LibrariesTest {
         return Sketch.of(Source.of(file)).scenario();
     }
 
-    private void refuses(String libraries, String... parts) {
+    private void assertRefused(String libraries, String... parts) {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> read(libraries))
                 .satisfies(
@@ -68,7 +68,7 @@ class LibrariesTest {
                     { bom: a:b:1 }                    | 6:16 | applies only to the libraries in the same list
                     """)
     void aMistakeIsReportedAtItsPlace(String libraries, String place, String message) {
-        refuses(libraries, "app.yaml:" + place + ":", message);
+        assertRefused(libraries, "app.yaml:" + place + ":", message);
     }
 
     private static String classPath(Scenario scenario) {
@@ -105,6 +105,7 @@ class LibrariesTest {
     @Tag("slow")
     @Tag("programs")
     void aLibraryThatNoBomListsMustHaveAVersion() {
-        refuses(BOM + ", org.slf4j:slf4j-api", "app.yaml:6:", "give org.slf4j:slf4j-api a version");
+        assertRefused(
+                BOM + ", org.slf4j:slf4j-api", "app.yaml:6:", "give org.slf4j:slf4j-api a version");
     }
 }

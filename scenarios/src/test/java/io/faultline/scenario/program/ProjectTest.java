@@ -77,13 +77,13 @@ class ProjectTest {
         return new ProjectModules(new Project(path, Optional.empty(), Optional.empty())).module();
     }
 
-    private void refuses(String project, String... parts) {
+    private void assertRefused(String project, String... parts) {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> read(project))
                 .satisfies(e -> assertThat(e.problems().getFirst().toString()).contains(parts));
     }
 
-    private void sources() throws IOException {
+    private void writeSources() throws IOException {
         write(GREETING_FILE, GREETING);
         write(
                 "app/src/main/java/app/App.java",
@@ -114,7 +114,7 @@ class ProjectTest {
     @Tag("slow")
     @Tag("programs")
     void mavenBuildsAModuleWithItsSiblingsBomsAndExclusions() throws IOException {
-        sources();
+        writeSources();
         write(
                 "pom.xml",
                 pom(
@@ -161,7 +161,7 @@ class ProjectTest {
     @Tag("slow")
     @Tag("programs")
     void aModuleWithoutAMainClassInheritsTheOneOfItsParent() throws IOException {
-        sources();
+        writeSources();
         write(
                 "parent/pom.xml",
                 pom("parent", "<packaging>pom</packaging>")
@@ -201,7 +201,7 @@ class ProjectTest {
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(it -> Files.isExecutable(Path.of(it, "gradle"))),
                 "Gradle is not installed");
-        sources();
+        writeSources();
         write("gradle.properties", "org.gradle.daemon=false");
         write("settings.gradle", "include 'app', 'lib'");
         write("lib/build.gradle", "plugins { id 'java-library' }");
@@ -221,7 +221,7 @@ class ProjectTest {
         var first = BuildManifest.of(Stream.of(scenario));
         Sketch.of(Source.of(root.resolve("sim/app.yaml"))).seed(2).run().mustHold();
         var results = root.resolve("out");
-        var stored = ScenarioPathRewriter.into(results, ScenarioWriter.write(scenario));
+        var stored = ScenarioPathRewriter.toRelative(results, ScenarioWriter.write(scenario));
         assertThat(
                         new ScenarioParser()
                                 .parse(
@@ -246,16 +246,16 @@ class ProjectTest {
         write(GREETING_FILE, GREETING.replace("hello", "goodbye"));
         var changed = read(project);
         assertThat(Sketch.of(changed).run().held()).isFalse();
-        assertThat(first.changesIn(BuildManifest.of(Stream.of(changed))))
+        assertThat(first.describeChanges(BuildManifest.of(Stream.of(changed))))
                 .get()
                 .asString()
                 .contains("has changed");
 
         write(GREETING_FILE, GREETING.replace("return", "return +"));
-        refuses(project, "app.yaml:4:", "cannot build", GREETING_FILE, "build.log");
+        assertRefused(project, "app.yaml:4:", "cannot build", GREETING_FILE, "build.log");
 
         write(GREETING_FILE, GREETING);
-        assertThat(first.changesIn(BuildManifest.of(Stream.of(read(project))))).isEmpty();
+        assertThat(first.describeChanges(BuildManifest.of(Stream.of(read(project))))).isEmpty();
         assertThat(remarks).hasSize(3);
     }
 
@@ -278,8 +278,8 @@ class ProjectTest {
 
     @Test
     void aDirectoryWithoutABuildIsRefused() {
-        refuses(".", "project must be a directory with a pom.xml");
-        refuses("../sum", "no such directory: " + root.resolve("sum"), "did you mean 'sim'?");
+        assertRefused(".", "project must be a directory with a pom.xml");
+        assertRefused("../sum", "no such directory: " + root.resolve("sum"), "did you mean 'sim'?");
     }
 
     @Test
@@ -312,6 +312,6 @@ class ProjectTest {
 
     @Test
     void anInvalidJdkIsReportedAtItsLine() {
-        refuses("{ directory: .., jdk: 1 }", "app.yaml:4:", "jdk must be a major version");
+        assertRefused("{ directory: .., jdk: 1 }", "app.yaml:4:", "jdk must be a major version");
     }
 }

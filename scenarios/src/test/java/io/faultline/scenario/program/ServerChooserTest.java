@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /// Where a server is found, and when the substitute runs instead. Scripts stand for the programs.
 class ServerChooserTest {
-    private static final Optional<String> DENIED = Optional.of("ptrace is denied");
+    private static final Optional<String> PTRACE_DENIED = Optional.of("ptrace is denied");
 
     @TempDir Path place;
     private final List<String> progress = new ArrayList<>();
@@ -135,7 +135,7 @@ class ServerChooserTest {
 
     @Test
     void theSubstituteRunsWhereTheRealServerCannotAndTheReasonHasARemedy() {
-        assertThat(choose(ServiceKind.POSTGRES, ServerSettings.DEFAULT, Map.of(), DENIED))
+        assertThat(choose(ServiceKind.POSTGRES, ServerSettings.DEFAULT, Map.of(), PTRACE_DENIED))
                 .isEqualTo(
                         new ServerChoice.Substituted(
                                 Optional.of(
@@ -151,19 +151,23 @@ class ServerChooserTest {
         var never = RecordCopier.in(ServerSettings.DEFAULT, "substitute", SubstituteUse.NEVER);
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> choose(ServiceKind.POSTGRES, never, Map.of(), DENIED));
+                .isThrownBy(() -> choose(ServiceKind.POSTGRES, never, Map.of(), PTRACE_DENIED));
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> choose(ServiceKind.POSTGRES, settings(null, "17"), Map.of(), DENIED));
+                .isThrownBy(() ->
+                        choose(
+                                ServiceKind.POSTGRES,
+                                settings(null, "17"),
+                                Map.of(),
+                                PTRACE_DENIED));
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         choose(
                                 ServiceKind.POSTGRES,
                                 ServerSettings.DEFAULT,
                                 Map.of("fsync", "off"),
-                                DENIED));
+                                PTRACE_DENIED));
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> choose(ServiceKind.ETCD, ServerSettings.DEFAULT, Map.of(), DENIED));
+                .isThrownBy(() ->
+                        choose(ServiceKind.ETCD, ServerSettings.DEFAULT, Map.of(), PTRACE_DENIED));
     }
 }

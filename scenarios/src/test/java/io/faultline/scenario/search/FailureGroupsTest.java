@@ -34,7 +34,7 @@ class FailureGroupsTest {
     private static final String LOSS = "violated (safety): at-least-once";
 
     /// In how many of 100 passing runs each line occurs.
-    private static final Map<String, Integer> PASSING =
+    private static final Map<String, Integer> PASSING_LINE_COUNTS =
             Map.of("mismatch", 10, "truncating", 14, "dead thread", 40, "timeout", 60);
 
     private final FailureGroups groups = new FailureGroups();
@@ -43,7 +43,7 @@ class FailureGroupsTest {
     void addPassingRunsAndTheFirstCause() {
         for (int run = 0; run < 100; run++) {
             var templates = new TreeSet<Integer>();
-            for (var line : PASSING.entrySet()) {
+            for (var line : PASSING_LINE_COUNTS.entrySet()) {
                 if (run < line.getValue()) {
                     templates.add(line.getKey().hashCode());
                 }

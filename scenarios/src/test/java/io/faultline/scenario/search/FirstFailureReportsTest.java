@@ -28,14 +28,14 @@ class FirstFailureReportsTest {
         var place = Files.createDirectory(folder.resolve("with-" + threads));
         var engine = new LocalEngine(threads);
         var timelines = new FirstFailureReports(place, "test");
-        engine.showTo(timelines::look);
+        engine.showTo(timelines::writeIfFirstFailure);
         var search = new Search(Lossy.plan("1..40"), Optional.empty());
         try (var log = RunLog.open(folder.resolve(threads + ".ndjson"))) {
             var ending = new Campaign(search, log, engine, Optional.empty()).run();
             var report = new SearchReport(search, ending, "test");
-            timelines.keep(report);
+            timelines.retainReported(report);
             for (var group : report.groups()) {
-                var link = FirstFailureReports.page(group.getValue().seed());
+                var link = FirstFailureReports.reportPath(group.getValue().seed());
                 assertThat(new SearchPage(report, Optional.of(place), Optional.empty()).html())
                         .contains("<a href=\"" + link + "\">");
             }
@@ -67,17 +67,17 @@ class FirstFailureReportsTest {
             var campaign = new Campaign(search, log, engine, Optional.empty());
             var failures = new ArrayList<Long>();
             engine.showTo((record, run) -> {
-                timelines.look(record, run);
+                timelines.writeIfFirstFailure(record, run);
                 if (!record.signature().isClean()) {
                     failures.add(record.seed());
                     campaign.interrupt();
                 }
             });
             var report = new SearchReport(search, campaign.run(), "test");
-            timelines.keep(report);
+            timelines.retainReported(report);
 
             assertThat(report.groups()).isEmpty();
-            assertThat(folder.resolve(FirstFailureReports.page(failures.getFirst())))
+            assertThat(folder.resolve(FirstFailureReports.reportPath(failures.getFirst())))
                     .isRegularFile();
         }
     }

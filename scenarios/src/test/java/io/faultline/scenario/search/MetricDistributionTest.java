@@ -14,36 +14,36 @@ import java.util.List;
 /// How metrics vary from run to run.
 class MetricDistributionTest {
 
-    private static final MetricDistribution THREE = spread(5, new Tally(3));
-    private static final MetricDistribution SEVEN = spread(9, new Tally(7));
+    private static final MetricDistribution THREE = distribution(5, new Tally(3));
+    private static final MetricDistribution SEVEN = distribution(9, new Tally(7));
 
-    private static MetricDistribution spread(long seed, Measurement found) {
+    private static MetricDistribution distribution(long seed, Measurement found) {
         return MetricDistribution.of(seed, found).orElseThrow();
     }
 
     @Test
     void theLowestSeedWithTheMaximumIsChosenRegardlessOfRunOrder() {
-        var again = spread(2, new Tally(7));
+        var again = distribution(2, new Tally(7));
         for (var runs : List.of(List.of(THREE, SEVEN, again), List.of(again, THREE, SEVEN))) {
             var all = MetricDistribution.merge(runs);
             assertThat(all.seed()).isEqualTo(2);
-            assertThat(all.text(all.most())).isEqualTo("7");
-            assertThat(all.text(all.values().percentile(0))).isEqualTo("3");
-            assertThat(all.isVaried()).isTrue();
+            assertThat(all.format(all.most())).isEqualTo("7");
+            assertThat(all.format(all.values().percentile(0))).isEqualTo("3");
+            assertThat(all.variesBySeed()).isTrue();
         }
-        assertThat(MetricDistribution.merge(List.of(SEVEN, again)).isVaried()).isFalse();
+        assertThat(MetricDistribution.merge(List.of(SEVEN, again)).variesBySeed()).isFalse();
     }
 
     @Test
     void aRunContributesItsLongestDuration() {
-        var run = spread(1, Samples.of(2_000_000_000, 5_000_000_000L, 3_000_000_000L));
-        assertThat(run.text(run.most())).isEqualTo("5.000s");
+        var run = distribution(1, Samples.of(2_000_000_000, 5_000_000_000L, 3_000_000_000L));
+        assertThat(run.format(run.most())).isEqualTo("5.000s");
     }
 
     @Test
     void ratiosArePercentagesAndAZeroDenominatorGivesNoValue() {
-        var share = spread(1, new Ratio(1, 4));
-        assertThat(share.text(share.most())).isEqualTo("25 %");
+        var share = distribution(1, new Ratio(1, 4));
+        assertThat(share.format(share.most())).isEqualTo("25 %");
         assertThat(MetricDistribution.of(1, new Ratio(0, 0))).isEmpty();
     }
 }

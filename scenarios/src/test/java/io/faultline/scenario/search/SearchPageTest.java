@@ -28,7 +28,7 @@ class SearchPageTest {
     private static final String REPLAY = "./faultline run '<b>&\"</script>.yaml'";
 
     @TempDir private Path folder;
-    private int files;
+    private int fileCount;
 
     @Test
     void failuresAreShownWithTheirFirstSeedAndHowToRepeatThem() throws IOException {
@@ -91,7 +91,7 @@ class SearchPageTest {
         found.put("b", new SearchSummary.Seen(1, 2, "a client stalled"));
         assertThat(
                         new SearchPage(
-                                        with(found, Optional.empty()),
+                                        reportWith(found, Optional.empty()),
                                         Optional.empty(),
                                         Optional.empty())
                                 .html())
@@ -104,7 +104,7 @@ class SearchPageTest {
         var guided = Optional.of(new GuidedResults(growth, Map.of()));
         assertThat(
                         new SearchPage(
-                                        with(new TreeMap<>(), guided),
+                                        reportWith(new TreeMap<>(), guided),
                                         Optional.empty(),
                                         Optional.empty())
                                 .html())
@@ -112,7 +112,7 @@ class SearchPageTest {
                 .doesNotContain("<div class=\"grid\"><figure class=\"card\"><figcaption><p>196");
     }
 
-    private SearchReport with(
+    private SearchReport reportWith(
             SortedMap<String, SearchSummary.Seen> found, Optional<GuidedResults> guided)
             throws IOException {
         var report = search("1..20", 1);
@@ -160,7 +160,7 @@ class SearchPageTest {
                         new Probability(0),
                         Optional.empty(),
                         false);
-        try (var log = RunLog.open(folder.resolve(files++ + ".ndjson"))) {
+        try (var log = RunLog.open(folder.resolve(fileCount++ + ".ndjson"))) {
             var search = new Search(plan, Optional.empty());
             var ending =
                     new Campaign(search, log, new LocalEngine(threads), Optional.empty()).run();

@@ -184,7 +184,7 @@ class SearchTest {
     /// The kinds that never met the recovery in one run.
     private Set<String> missed(Map<String, String> swarm) throws IOException {
         var plan = Lossy.plan(Lossy.scenario(swarm), Seeds.parse("1"));
-        return search(plan, new LocalEngine(1)).neverHitTogether().keySet();
+        return search(plan, new LocalEngine(1)).uncoveredPhasesByFault().keySet();
     }
 
     @Test

@@ -28,7 +28,8 @@ class LoginInterceptorTest {
     }
 
     /// The step for a message, none of whose prefixes gives one.
-    private static LoginInterceptor.Step whole(LoginInterceptor login, String message) {
+    private static LoginInterceptor.Step stepForWholeMessage(
+            LoginInterceptor login, String message) {
         for (int length = 1; length < message.length(); length++) {
             assertThat(login.next(bytes(message.substring(0, length)))).isEmpty();
         }
@@ -44,7 +45,7 @@ class LoginInterceptorTest {
         "SET AUTH ann, SET AUTH ann"
     })
     void redisGetsTheDefaultUsersCredentials(String sent, String forwarded) {
-        assertThat(whole(new RedisLogin(), command(sent)).forwarded())
+        assertThat(stepForWholeMessage(new RedisLogin(), command(sent)).forwarded())
                 .isEqualTo(bytes(command(forwarded)));
     }
 
@@ -62,7 +63,8 @@ class LoginInterceptorTest {
 
     private static LoginInterceptor.Provision account(String user) {
         var body = "\0\3\0\0user\0" + user + "\0\0";
-        return whole(new PostgresLogin(true), "\0\0\0" + (char) (body.length() + 4) + body)
+        return stepForWholeMessage(
+                        new PostgresLogin(true), "\0\0\0" + (char) (body.length() + 4) + body)
                 .provision()
                 .orElseThrow();
     }

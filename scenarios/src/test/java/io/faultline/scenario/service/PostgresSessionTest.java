@@ -22,9 +22,10 @@ class PostgresSessionTest {
     private final List<SqlTransaction> log = new ArrayList<>();
     private final PostgresSession session = new PostgresSession("db", "shop", 40_000, log::add);
     private final PostgresFrames server =
-            PostgresFrames.ofServer((type, body) -> session.sent(type, body, SimTime.ZERO));
+            PostgresFrames.ofServer(
+                    (type, body) -> session.onServerMessage(type, body, SimTime.ZERO));
     private final PostgresFrames client =
-            PostgresFrames.ofClient(session::received, server::skipByte);
+            PostgresFrames.ofClient(session::onClientMessage, server::skipByte);
 
     /// @param messages each its type and its body, with one character for each byte
     private static void send(PostgresFrames frames, String... messages) {

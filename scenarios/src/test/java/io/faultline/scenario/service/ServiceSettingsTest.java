@@ -21,7 +21,7 @@ class ServiceSettingsTest {
 
     /// What Faultline sets to the value that the server has by default, or in the file that it
     /// ships with.
-    private static final String STANDARD =
+    private static final String STOCK_SETTINGS =
             """
             process.roles=broker,controller
             controller.listener.names=CONTROLLER
@@ -75,7 +75,8 @@ class ServiceSettingsTest {
     }
 
     /// The rows whose value is code. The others describe behaviour that is built into a substitute.
-    private static Map<String, String> documented(String page, String heading) throws IOException {
+    private static Map<String, String> documentedSettings(String page, String heading)
+            throws IOException {
         var rows = new TreeMap<String, String>();
         Files.readAllLines(Path.of("../docs", page)).stream()
                 .dropWhile(line -> !line.equals("### " + heading))
@@ -104,7 +105,7 @@ class ServiceSettingsTest {
             throws IOException {
         var installation = new ServerInstallation(Path.of("/usr/bin/server"), heading, "18.0");
 
-        assertThat(documented("guide/services.md", heading))
+        assertThat(documentedSettings("guide/services.md", heading))
                 .isEqualTo(
                         service.nativeServer()
                                 .orElseThrow()
@@ -121,7 +122,7 @@ class ServiceSettingsTest {
     void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String page, String heading)
             throws IOException {
         var differences = settings(service);
-        differences.entrySet().removeAll(parse(STANDARD).entrySet());
-        assertThat(documented(page, heading)).isEqualTo(differences);
+        differences.entrySet().removeAll(parse(STOCK_SETTINGS).entrySet());
+        assertThat(documentedSettings(page, heading)).isEqualTo(differences);
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Pages about work that goes on.
 class InterimReportWriterTest {
 
-    private static final Duration SOON = Duration.ofNanos(1);
+    private static final Duration SHORTEST_INTERVAL = Duration.ofNanos(1);
 
     @TempDir private Path folder;
 
@@ -34,7 +34,7 @@ class InterimReportWriterTest {
                             return "page " + made.incrementAndGet();
                         },
                         first::countDown,
-                        SOON)) {
+                        SHORTEST_INTERVAL)) {
             first.await();
             assertThat(page).content().startsWith("page ");
             written.acquire(3);

@@ -34,7 +34,7 @@ class MetricDifferenceTest {
     private static final long SECOND = 1_000_000_000;
 
     @TempDir private Path folder;
-    private int files;
+    private int fileCount;
 
     /// What a run of a cell measures.
     @FunctionalInterface
@@ -107,9 +107,9 @@ class MetricDifferenceTest {
             assertThat(report.text())
                     .contains("interrupted after 0 of 6 runs")
                     .doesNotContain("differ");
-            assertThat(report.page(Optional.empty()))
+            assertThat(report.html(Optional.empty()))
                     .contains("<span class=\"word\">Interrupted</span>", "Nothing was run.");
-            assertThat(report.page(Optional.of("sweep 0/6 runs")))
+            assertThat(report.html(Optional.of("sweep 0/6 runs")))
                     .contains("still running, after 0 of 6 runs")
                     .doesNotContain("nterrupted");
         }
@@ -123,7 +123,7 @@ class MetricDifferenceTest {
                                 new ParameterSweep.Cell(i, values("size", "" + i), "", "run", ""))
                         .toList();
         var plan = new ParameterSweep.Plan("made", List.of(), all, 0, Seeds.from(1, seeds));
-        try (var log = RunLog.open(folder.resolve(files++ + ".ndjson"))) {
+        try (var log = RunLog.open(folder.resolve(fileCount++ + ".ndjson"))) {
             var chance = new Random(5);
             for (var cell : all) {
                 for (long seed : plan.seeds()) {

@@ -36,7 +36,7 @@ class SensitivityTest {
         assertThat(influence.settings().get("a")).isCloseTo(0.8, within(1e-9));
         assertThat(influence.settings().get("b")).isCloseTo(0.2, within(1e-9));
         assertThat(influence.settings()).containsEntry("c", 0.0);
-        assertThat(influence.together()).isEmpty();
+        assertThat(influence.interactions()).isEmpty();
     }
 
     /// With (a − 1)(b − 1), neither does anything on its own.
@@ -45,7 +45,7 @@ class SensitivityTest {
         var influence = of(GRID, cell -> (value(cell, "a") - 1) * (value(cell, "b") - 1));
         assertThat(influence.settings().get("a")).isCloseTo(1, within(1e-9));
         assertThat(influence.settings().get("b")).isCloseTo(1, within(1e-9));
-        assertThat(influence.together()).singleElement().isEqualTo(new Pair("a", "b", 1));
+        assertThat(influence.interactions()).singleElement().isEqualTo(new Pair("a", "b", 1));
     }
 
     /// As where a time-out has to be longer than another one.

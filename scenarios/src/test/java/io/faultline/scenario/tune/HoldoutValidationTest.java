@@ -1,7 +1,7 @@
 package io.faultline.scenario.tune;
 
-import static io.faultline.scenario.tune.Trials.needless;
 import static io.faultline.scenario.tune.Trials.run;
+import static io.faultline.scenario.tune.Trials.runWithNeedlessFailovers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,7 @@ class HoldoutValidationTest {
         return trial;
     }
 
-    private static HoldoutValidation proof(
+    private static HoldoutValidation validation(
             String goal, TuningCandidate today, TuningCandidate best) {
         var plan =
                 new Tuner.Plan(
@@ -49,39 +49,40 @@ class HoldoutValidationTest {
     @Test
     void aCandidateThatMeetsAGoalThatTheCurrentSettingsMissIsBetter() {
         var proof =
-                proof("detection.latency p99<4s", trial(run(0, 0, 5000)), trial(run(0, 0, 3000)));
+                validation(
+                        "detection.latency p99<4s", trial(run(0, 0, 5000)), trial(run(0, 0, 3000)));
         assertThat(proof.verdict()).isEqualTo(Verdict.BETTER);
-        assertThat(proof.gain()).contains("detection.latency p99 5.000s → 3.000s");
+        assertThat(proof.firstImprovement()).contains("detection.latency p99 5.000s → 3.000s");
     }
 
     @Test
     void meetingTheGoalWithUnnecessaryFailoversGivesAMixedVerdict() {
         var proof =
-                proof(
+                validation(
                         "detection.latency p99<4s",
-                        trial(needless(0, 0, 5000)),
-                        trial(needless(1, 0, 3000)));
+                        trial(runWithNeedlessFailovers(0, 0, 5000)),
+                        trial(runWithNeedlessFailovers(1, 0, 3000)));
         assertThat(proof.verdict()).isEqualTo(Verdict.MIXED);
-        assertThat(proof.price()).contains("unnecessary.failures 0 → 1");
+        assertThat(proof.firstRegression()).contains("unnecessary.failures 0 → 1");
     }
 
     /// The mean of the runs' percentiles is 3.95 s, but one of twenty detections takes 5 s.
     @Test
     void theComparisonUsesTheSameStatisticAsTheGoal() {
         var best = trial(run(0, 0, 3895), run(0, 0, 5000));
-        var proof = proof("detection.latency p99<4s", trial(run(0, 0, 9000)), best);
-        assertThat(proof.missed()).contains(TuningGoal.parse("detection.latency p99<4s"));
+        var proof = validation("detection.latency p99<4s", trial(run(0, 0, 9000)), best);
+        assertThat(proof.missedGoal()).contains(TuningGoal.parse("detection.latency p99<4s"));
         assertThat(proof.verdict()).isEqualTo(Verdict.UNSURE);
-        assertThat(proof.differences().getFirst().to()).isEqualTo(5e9);
-        assertThat(proof.differences().getFirst().from()).isEqualTo(9e9);
+        assertThat(proof.differences().getFirst().newValue()).isEqualTo(5e9);
+        assertThat(proof.differences().getFirst().baseValue()).isEqualTo(9e9);
     }
 
     /// One run of twenty is slower today, which a swap of that pair takes back.
     @Test
     void oneSlowRunOfTheCurrentSettingsDoesNotProveAGain() {
         var today = trial(run(0, 0, 3000), run(0, 0, 5000));
-        var proof = proof("detection.latency p99<4s", today, trial(run(0, 0, 3000)));
-        assertThat(proof.gain()).isEmpty();
+        var proof = validation("detection.latency p99<4s", today, trial(run(0, 0, 3000)));
+        assertThat(proof.firstImprovement()).isEmpty();
         assertThat(proof.verdict()).isEqualTo(Verdict.UNSURE);
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.scenario.tune;
 
-import static io.faultline.scenario.tune.Trials.needless;
 import static io.faultline.scenario.tune.Trials.run;
+import static io.faultline.scenario.tune.Trials.runWithNeedlessFailovers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,10 +14,10 @@ class ParetoSelectionTest {
     private static final TuningGoal GOAL = TuningGoal.parse("detection.latency p99<4s");
     private static final List<TuningObjective> MISTAKES =
             TuningObjective.parseAll(List.of("mistakes"), false);
-    private static final TuningCandidate TODAY = Trials.of("today", run(5, 0, 5000));
+    private static final TuningCandidate CURRENT_SETTINGS = Trials.of("today", run(5, 0, 5000));
 
     private static ParetoSelection choose(List<TuningObjective> costs, TuningCandidate... trials) {
-        return ParetoSelection.of(TODAY, List.of(trials), List.of(GOAL), costs);
+        return ParetoSelection.of(CURRENT_SETTINGS, List.of(trials), List.of(GOAL), costs);
     }
 
     @Test
@@ -25,15 +25,15 @@ class ParetoSelectionTest {
         var hasty = Trials.of("hasty", run(9, 0, 1000));
         var good = Trials.of("good", run(1, 0, 3000));
         var slow = Trials.of("slow", run(0, 0, 9000));
-        var choice = choose(MISTAKES, TODAY, hasty, good, slow);
+        var choice = choose(MISTAKES, CURRENT_SETTINGS, hasty, good, slow);
         assertThat(choice.chosen()).contains(good);
-        assertThat(choice.reached()).containsExactly(hasty, good);
+        assertThat(choice.meetingGoals()).containsExactly(hasty, good);
         assertThat(choice.front()).containsExactly(hasty, good, slow);
     }
 
     @Test
     void nothingIsChosenIfNothingReachesTheGoal() {
-        assertThat(choose(MISTAKES, TODAY).chosen()).isEmpty();
+        assertThat(choose(MISTAKES, CURRENT_SETTINGS).chosen()).isEmpty();
     }
 
     /// A little more of one cost saves most of the other one.
@@ -60,8 +60,8 @@ class ParetoSelectionTest {
     /// Both are as far from having no mistakes at all.
     @Test
     void aNeedlessFailoverIsWorseThanSuspicions() {
-        var hasty = Trials.of("hasty", needless(1, 0, 1000));
-        var patient = Trials.of("patient", needless(0, 5, 3900));
+        var hasty = Trials.of("hasty", runWithNeedlessFailovers(1, 0, 1000));
+        var patient = Trials.of("patient", runWithNeedlessFailovers(0, 5, 3900));
         assertThat(choose(MISTAKES, hasty, patient).chosen()).contains(patient);
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 /// Settings whose runs were made up.
 final class Trials {
 
-    private static final long MILLI = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private Trials() {}
 
@@ -45,7 +45,8 @@ final class Trials {
     }
 
     /// A run with nodes that came back by themselves and were recovered nonetheless.
-    static Map<String, Measurement> needless(long failovers, long suspicions, long... latencies) {
+    static Map<String, Measurement> runWithNeedlessFailovers(
+            long failovers, long suspicions, long... latencies) {
         return run(suspicions, 0, failovers, latencies);
     }
 
@@ -53,7 +54,10 @@ final class Trials {
             long suspicions, long failures, long failovers, long[] latencies) {
         return Map.of(
                 "detection.latency",
-                Samples.of(Arrays.stream(latencies).map(latency -> latency * MILLI).toArray()),
+                Samples.of(
+                        Arrays.stream(latencies)
+                                .map(latency -> latency * NANOS_PER_MILLI)
+                                .toArray()),
                 "false.suspicions",
                 new Tally(suspicions),
                 "false.failures",

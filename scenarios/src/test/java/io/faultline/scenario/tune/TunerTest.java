@@ -35,12 +35,12 @@ import java.util.stream.IntStream;
 class TunerTest {
 
     private static final int SEEDS = 20;
-    private static final int CHANCES = Boolean.getBoolean("validation") ? 10 : 1;
+    private static final int REPETITIONS = Boolean.getBoolean("validation") ? 10 : 1;
     private static final List<TuningGoal> GOALS =
             List.of(TuningGoal.parse("detection.latency p99<7s"));
     private static final List<TuningObjective> SUSPICIONS =
             TuningObjective.parseAll(List.of("false.suspicions"), false);
-    private static final List<TuningObjective> BOTH =
+    private static final List<TuningObjective> SUSPICIONS_AND_FAILURES =
             TuningObjective.parseAll(List.of("false.suspicions", "false.failures"), false);
 
     /// @param runs how many were made until the choice
@@ -71,10 +71,13 @@ class TunerTest {
                                 List.of()),
                         _ -> List.of());
         long runs = 0;
-        for (var round = tuning.next(); tuning.fresh().isEmpty(); round = tuning.next()) {
+        for (var round = tuning.nextRound();
+                tuning.holdoutCandidates().isEmpty();
+                round = tuning.nextRound()) {
             boolean isEmpty = true;
             for (var task : round) {
-                tuning.learn(() -> record(task, run(cells.get(task.cell()), task, stalls, chance)));
+                tuning.onResult(
+                        () -> record(task, run(cells.get(task.cell()), task, stalls, chance)));
                 runs++;
                 isEmpty = false;
             }
@@ -82,7 +85,7 @@ class TunerTest {
                 break;
             }
         }
-        var chosen = tuning.choice().chosen().map(it -> it.cell().words()).orElse("none");
+        var chosen = tuning.choice().chosen().map(it -> it.cell().label()).orElse("none");
         return new Found(chosen, runs);
     }
 
@@ -152,8 +155,8 @@ class TunerTest {
     @ParameterizedTest
     @MethodSource("stalls")
     void earlyStoppingMakesTheSameChoiceWithAQuarterOfTheRuns(int stalls) {
-        for (var costs : List.of(SUSPICIONS, BOTH)) {
-            for (int chance = 0; chance < CHANCES; chance++) {
+        for (var costs : List.of(SUSPICIONS, SUSPICIONS_AND_FAILURES)) {
+            for (int chance = 0; chance < REPETITIONS; chance++) {
                 var early = tune(costs, false, stalls, chance);
                 var thorough = tune(costs, true, stalls, chance);
                 assertThat(early.chosen()).as("%s %s", costs, chance).isEqualTo(thorough.chosen());

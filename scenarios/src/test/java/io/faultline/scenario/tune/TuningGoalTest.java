@@ -21,7 +21,7 @@ class TuningGoalTest {
                 "health.ratio >= 99%                       | health.ratio",
             })
     void aGoalIsAMetricAndItsThreshold(String text, String figure) {
-        assertThat(TuningGoal.parse(text).figure().name()).isEqualTo(figure);
+        assertThat(TuningGoal.parse(text).metric().name()).isEqualTo(figure);
     }
 
     @ParameterizedTest
@@ -76,8 +76,8 @@ class TuningGoalTest {
     @Test
     void aGoalIsCheckedOnPooledSamplesAndIsNotMetWithoutSamples() {
         var goal = TuningGoal.parse("detection.latency p50<400ms");
-        assertThat(goal.isReached(Trials.of("", run(0, 0, 500), run(0, 0, 300, 350)))).isTrue();
-        assertThat(goal.isReached(Trials.of("", run(0, 0, 300), run(0, 0, 500, 500)))).isFalse();
-        assertThat(goal.isReached(Trials.of("", run(0, 0)))).isFalse();
+        assertThat(goal.isMetBy(Trials.of("", run(0, 0, 500), run(0, 0, 300, 350)))).isTrue();
+        assertThat(goal.isMetBy(Trials.of("", run(0, 0, 300), run(0, 0, 500, 500)))).isFalse();
+        assertThat(goal.isMetBy(Trials.of("", run(0, 0)))).isFalse();
     }
 }

@@ -15,35 +15,35 @@ import java.util.List;
 /// What counts as saved. No time passes: each look is a call.
 class FileSavePollerTest {
 
-    private static final int MANY = 20;
+    private static final int POLL_COUNT = 20;
 
     @TempDir private Path folder;
     private Path file;
-    private FileSavePoller saves;
+    private FileSavePoller poller;
 
     @BeforeEach
     void watch() throws IOException {
         file = Files.writeString(folder.resolve("a.yaml"), "first");
-        saves = new FileSavePoller(file);
+        poller = new FileSavePoller(file);
     }
 
     /// How often it says that something was saved, in many looks.
-    private long said() {
+    private long reportedSaveCount() {
         long said = 0;
-        for (int i = 0; i < MANY; i++) {
-            said += saves.look() ? 1 : 0;
+        for (int i = 0; i < POLL_COUNT; i++) {
+            said += poller.poll() ? 1 : 0;
         }
         return said;
     }
 
     @Test
     void aSaveIsReportedOnceTheFileStopsChanging() throws IOException {
-        assertThat(said()).isZero();
+        assertThat(reportedSaveCount()).isZero();
         Files.writeString(file, "half");
-        assertThat(saves.look()).isFalse();
+        assertThat(poller.poll()).isFalse();
         Files.writeString(file, "all of it");
-        assertThat(saves.look()).isFalse();
-        assertThat(said()).isEqualTo(1);
+        assertThat(poller.poll()).isFalse();
+        assertThat(reportedSaveCount()).isEqualTo(1);
     }
 
     @Test
@@ -51,39 +51,39 @@ class FileSavePollerTest {
         var other = Files.writeString(folder.resolve("a.yaml~"), "first");
         Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
         Files.delete(file);
-        assertThat(saves.look()).isFalse();
-        assertThat(saves.look()).isFalse();
+        assertThat(poller.poll()).isFalse();
+        assertThat(poller.poll()).isFalse();
         Files.move(other, file, StandardCopyOption.ATOMIC_MOVE);
-        assertThat(said()).isEqualTo(1);
+        assertThat(reportedSaveCount()).isEqualTo(1);
     }
 
     @Test
     void aBrieflyEmptyFileDoesNotCountAsASave() throws IOException {
         Files.writeString(file, "");
         for (int i = 0; i < 3; i++) {
-            assertThat(saves.look()).isFalse();
+            assertThat(poller.poll()).isFalse();
         }
         Files.writeString(file, "second");
-        assertThat(said()).isEqualTo(1);
+        assertThat(reportedSaveCount()).isEqualTo(1);
     }
 
     @Test
     void aLastingDeletionAndALaterRecreationAreEachReportedOnce() throws IOException {
         Files.delete(file);
-        assertThat(said()).isEqualTo(1);
+        assertThat(reportedSaveCount()).isEqualTo(1);
         Files.writeString(file, "first");
-        assertThat(said()).isEqualTo(1);
+        assertThat(reportedSaveCount()).isEqualTo(1);
     }
 
     @Test
     void changesToAdditionalWatchedFilesCountAsSaves() throws IOException {
         var other = Files.writeString(folder.resolve("rtt.csv"), "a,b");
-        saves.beside(List.of(other));
-        assertThat(said()).isZero();
+        poller.watchAdditionalFiles(List.of(other));
+        assertThat(reportedSaveCount()).isZero();
         Files.writeString(other, "a,b,c");
-        assertThat(said()).isEqualTo(1);
-        saves.beside(List.of());
+        assertThat(reportedSaveCount()).isEqualTo(1);
+        poller.watchAdditionalFiles(List.of());
         Files.writeString(other, "a");
-        assertThat(said()).isZero();
+        assertThat(reportedSaveCount()).isZero();
     }
 }

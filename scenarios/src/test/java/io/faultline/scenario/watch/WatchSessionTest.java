@@ -45,18 +45,18 @@ class WatchSessionTest {
             TEXT.replace("chaos: 10s", "chaos: 400000h") + "limits: { events: 1000000000000 }\n";
 
     @TempDir private Path folder;
-    private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
     private Path file;
-    private WatchSession watching;
+    private WatchSession session;
 
     @BeforeEach
     void watch() throws Exception {
         file = Files.writeString(folder.resolve("small.yaml"), TEXT);
-        watching = watching(0);
-        assertThat(next()).startsWith("HELD  small (");
+        session = session(0);
+        assertThat(nextMessage()).startsWith("HELD  small (");
     }
 
-    private WatchSession watching(int port) throws IOException {
+    private WatchSession session(int port) throws IOException {
         var subject =
                 new WatchedScenario(
                         file,
@@ -64,28 +64,28 @@ class WatchSessionTest {
                         source -> new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()),
                         Optional.empty(),
                         scenario -> "./faultline run small.yaml --seed " + scenario.seed());
-        return new WatchSession(subject, port, "test", said::add);
+        return new WatchSession(subject, port, "test", messages::add);
     }
 
     @AfterEach
     void end() {
-        watching.close();
+        session.close();
     }
 
-    private String next() throws InterruptedException {
-        return said.poll(1, TimeUnit.MINUTES);
+    private String nextMessage() throws InterruptedException {
+        return messages.poll(1, TimeUnit.MINUTES);
     }
 
     private void save(String text) throws IOException {
         Files.writeString(file, text);
-        watching.look();
-        watching.look();
+        session.poll();
+        session.poll();
     }
 
     /// What the server answers to a request with some headers.
-    private String ask(String line, String... headers) throws IOException {
+    private String request(String line, String... headers) throws IOException {
         try (var socket =
-                new Socket(InetAddress.getLoopbackAddress(), watching.address().getPort())) {
+                new Socket(InetAddress.getLoopbackAddress(), session.address().getPort())) {
             var request = line + " HTTP/1.1\r\n" + String.join("\r\n", headers);
             socket.getOutputStream()
                     .write(
@@ -95,38 +95,39 @@ class WatchSessionTest {
         }
     }
 
-    private String ask(String path) throws IOException {
-        return ask("GET " + path, "Host: 127.0.0.1:" + watching.address().getPort());
+    private String request(String path) throws IOException {
+        return request("GET " + path, "Host: 127.0.0.1:" + session.address().getPort());
     }
 
     @Test
     void errorsAreShownWithTheirLinesAndTheLastRunIsKeptUntilTheyAreFixed() throws Exception {
-        assertThat(ask("/run")).contains("200 OK", "--seed 1");
+        assertThat(request("/run")).contains("200 OK", "--seed 1");
         save(TEXT.replace("partitions: 3", "partitons: 3"));
-        assertThat(next()).startsWith(file + ":3:13: ");
-        assertThat(ask("/")).contains(file + ":3:13: ", "partitons: 3 }", "class=\"violated\"");
-        assertThat(ask("/run")).contains("--seed 1");
+        assertThat(nextMessage()).startsWith(file + ":3:13: ");
+        assertThat(request("/")).contains(file + ":3:13: ", "partitons: 3 }", "class=\"violated\"");
+        assertThat(request("/run")).contains("--seed 1");
         save(TEXT + "seed: 7\n");
-        assertThat(next()).startsWith("HELD  small (");
-        assertThat(ask("/run")).contains("--seed 7");
-        assertThat(ask("/now?after=0")).contains("\"runs\":2", "\"problems\":\"\"");
+        assertThat(nextMessage()).startsWith("HELD  small (");
+        assertThat(request("/run")).contains("--seed 7");
+        assertThat(request("/now?after=0")).contains("\"runs\":2", "\"problems\":\"\"");
     }
 
     @Test
     void anEndlessRunIsCancelledWhenTheFileIsSavedAgain() throws Exception {
         save(ENDLESS);
-        while (!ask("/").contains("of virtual time")) {
-            assertThat(said).as("what has ended").isEmpty();
+        while (!request("/").contains("of virtual time")) {
+            assertThat(messages).as("what has ended").isEmpty();
         }
         save(TEXT);
-        assertThat(next()).startsWith("HELD  small (");
+        assertThat(nextMessage()).startsWith("HELD  small (");
     }
 
     @Test
     void theServerAcceptsOnlyLocalSameOriginGetRequests() throws IOException {
-        var host = "127.0.0.1:" + watching.address().getPort();
-        assertThat(ask("GET /", "Host: " + host, "Origin: http://" + host)).contains("200 OK");
-        assertThat(ask("GET /", "Host: localhost:1", "Sec-Fetch-Site: none")).contains("200 OK");
+        var host = "127.0.0.1:" + session.address().getPort();
+        assertThat(request("GET /", "Host: " + host, "Origin: http://" + host)).contains("200 OK");
+        assertThat(request("GET /", "Host: localhost:1", "Sec-Fetch-Site: none"))
+                .contains("200 OK");
         for (var others :
                 new String[][] {
                     {"Host: example.test"},
@@ -135,15 +136,17 @@ class WatchSessionTest {
                     {"Host: " + host, "Sec-Fetch-Site: cross-site"},
                     {"Host: " + host, "Sec-Fetch-Site: same-site"}
                 }) {
-            assertThat(ask("GET /run", others)).contains("403 Forbidden").doesNotContain("small");
+            assertThat(request("GET /run", others))
+                    .contains("403 Forbidden")
+                    .doesNotContain("small");
         }
-        assertThat(ask("POST /", "Host: " + host, "Content-Length: 0")).contains("405 ");
-        assertThat(ask("/small.yaml")).contains("404 ");
+        assertThat(request("POST /", "Host: " + host, "Content-Length: 0")).contains("405 ");
+        assertThat(request("/small.yaml")).contains("404 ");
     }
 
     @Test
     void aSecondSessionCannotBindTheSamePort() {
-        assertThatThrownBy(() -> watching(watching.address().getPort()))
+        assertThatThrownBy(() -> session(session.address().getPort()))
                 .isInstanceOf(BindException.class);
     }
 }

@@ -41,11 +41,11 @@ class WorkerJvmPoolTest {
     /// Says how many such jobs its JVM has done.
     private record Counting() implements WorkerJob<Integer> {
 
-        private static int done;
+        private static int completedJobs;
 
         @Override
         public Integer run(Consumer<SimulationHandle> watcher) {
-            return ++done;
+            return ++completedJobs;
         }
     }
 
@@ -58,8 +58,8 @@ class WorkerJvmPoolTest {
         }
 
         @Override
-        public boolean hasSpentJvm() {
-            return Counting.done == 2;
+        public boolean requiresJvmReplacement() {
+            return Counting.completedJobs == 2;
         }
     }
 
@@ -68,7 +68,7 @@ class WorkerJvmPoolTest {
 
         @Override
         public Integer run(Consumer<SimulationHandle> watcher) {
-            if (Counting.done > 0) {
+            if (Counting.completedJobs > 0) {
                 throw new TaintedJvmException();
             }
             return new Counting().run(watcher);
@@ -129,9 +129,9 @@ class WorkerJvmPoolTest {
     @Test
     void aJobThatRunsOutOfMemoryInAReusedJvmIsRetriedInAFreshJvm() {
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
-        assertThat(count(jvms, false)).isEqualTo(1);
-        assertThat(count(jvms, false)).isEqualTo(2);
-        assertThat(count(jvms, true)).isEqualTo(1);
+        assertThat(runCountingJob(jvms, false)).isEqualTo(1);
+        assertThat(runCountingJob(jvms, false)).isEqualTo(2);
+        assertThat(runCountingJob(jvms, true)).isEqualTo(1);
     }
 
     @Test
@@ -149,7 +149,7 @@ class WorkerJvmPoolTest {
     @Tag("programs")
     void aJobThatFindsItsJvmSpoiledIsRepeatedInAnother() {
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
-        count(jvms, false);
+        runCountingJob(jvms, false);
         int done = jvms.run(new Demanding(), _ -> {}, _ -> true, _ -> false);
         assertThat(done).isEqualTo(1);
     }
@@ -164,7 +164,7 @@ class WorkerJvmPoolTest {
         assertThat(isInterrupted).isTrue();
     }
 
-    private static int count(WorkerJvmPool jvms, boolean isShort) {
+    private static int runCountingJob(WorkerJvmPool jvms, boolean isShort) {
         return jvms.run(new Counting(), _ -> {}, _ -> true, _ -> isShort);
     }
 

@@ -14,36 +14,36 @@ import java.util.stream.Stream;
 /// last build reported, and a build is kept only if its own report leads to the same digest.
 final class BuildCache {
 
-    private static final String FORCE = "FAULTLINE_REBUILD";
+    private static final String REBUILD_VARIABLE = "FAULTLINE_REBUILD";
 
     /// How many builds of a project the cache keeps.
-    private static final int KEPT = 5;
+    private static final int MAX_CACHED_BUILDS = 5;
 
     /// If the inputs still change after this many builds in a row, the last one is used, but not
     /// kept.
-    private static final int MAX_BUILDS = 3;
+    private static final int MAX_BUILD_ATTEMPTS = 3;
 
     private final ProjectBuild build;
     private final Consumer<String> progress;
-    private final String kind;
-    private int builds;
+    private final String cacheKind;
+    private int buildCount;
 
     /// @param progress receives a message before the build tool starts
     BuildCache(ProjectBuild build, Consumer<String> progress) {
         this.build = build;
         this.progress = progress;
         var identity = build.directory + (build.arguments.isEmpty() ? "" : "" + build.arguments);
-        this.kind = "" + CacheEntry.of("build", identity).directory().getFileName();
+        this.cacheKind = "" + CacheEntry.of("build", identity).directory().getFileName();
     }
 
     /// Whether `FAULTLINE_REBUILD` forces a build, regardless of the cache.
     ///
     /// @throws IllegalArgumentException if the variable has an unknown value
-    static boolean isForced(BuildEnvironment environment) {
-        var value = environment.get(FORCE).orElse("false");
+    static boolean isRebuildForced(BuildEnvironment environment) {
+        var value = environment.get(REBUILD_VARIABLE).orElse("false");
         if (!Set.of("true", "1", "false", "0").contains(value)) {
             throw new IllegalArgumentException(
-                    "%s must be true or false; got '%s'".formatted(FORCE, value));
+                    "%s must be true or false; got '%s'".formatted(REBUILD_VARIABLE, value));
         }
         return value.equals("true") || value.equals("1");
     }
@@ -51,37 +51,37 @@ final class BuildCache {
     /// Returns the build for the current inputs, running the build tool if necessary.
     ///
     /// @throws IllegalArgumentException if the build fails
-    BuildSnapshot current(boolean isForced) throws IOException {
-        var reported = lastReported();
+    BuildSnapshot currentSnapshot(boolean isForced) throws IOException {
+        var reported = lastReportedLayout();
         for (int attempt = 1; ; attempt++) {
             var layout = build.layout(reported);
             var inputs = new BuildInputs(layout, build.environment);
-            var entry = CacheEntry.of(kind, inputs.digest());
-            int before = builds;
+            var entry = CacheEntry.of(cacheKind, inputs.digest());
+            int before = buildCount;
             if (isForced) {
                 entry.invalidate();
             }
             var snapshot = get(entry, layout, inputs);
-            boolean isNew = builds > before;
-            if (!isNew && snapshot.reported().equals(reported)) {
+            boolean isNew = buildCount > before;
+            if (!isNew && snapshot.reportedLayout().equals(reported)) {
                 return snapshot;
             }
-            reported = snapshot.reported();
+            reported = snapshot.reportedLayout();
             var now = new BuildInputs(build.layout(reported), build.environment);
             if (now.digest().equals(inputs.digest()) && (!isNew || wasClean(layout, reported))) {
                 return snapshot;
             }
             entry.invalidate();
-            if (isNew && attempt >= MAX_BUILDS) {
+            if (isNew && attempt >= MAX_BUILD_ATTEMPTS) {
                 return snapshot;
             }
         }
     }
 
-    private BuildLayout lastReported() throws IOException {
-        for (var directory : CacheEntry.newestFirst(kind)) {
+    private BuildLayout lastReportedLayout() throws IOException {
+        for (var directory : CacheEntry.newestFirst(cacheKind)) {
             try {
-                return BuildSnapshot.read(directory).reported();
+                return BuildSnapshot.read(directory).reportedLayout();
             } catch (IOException | IllegalArgumentException _) {
                 // That build failed, or its entry is damaged.
             }
@@ -93,13 +93,13 @@ final class BuildCache {
             throws IOException {
         CacheEntry.Builder builder =
                 to -> {
-                    builds++;
+                    buildCount++;
                     progress.accept("building %s with %s".formatted(build.directory, build.name()));
-                    CacheEntry.keepNewest(kind, KEPT);
-                    var top = to.resolveSibling(kind + ".copy");
+                    CacheEntry.keepNewest(cacheKind, MAX_CACHED_BUILDS);
+                    var top = to.resolveSibling(cacheKind + ".copy");
                     try (var copy = ProjectCopy.create(top, layout, inputs);
                             var _ = SharedOutputs.setAside(layout, build.environment)) {
-                        BuildSnapshot.take(build, copy, to);
+                        BuildSnapshot.buildAndStore(build, copy, to);
                     }
                 };
         var snapshot = BuildSnapshot.read(entry.get(builder));
@@ -114,8 +114,10 @@ final class BuildCache {
     private static boolean wasClean(BuildLayout assumed, BuildLayout reported) {
         return Stream.of(Role.OUTPUT, Role.SHARED_OUTPUT)
                 .allMatch(role ->
-                        reported.dedicated(role).stream()
+                        reported.dedicatedDirectories(role).stream()
                                 .filter(Files::exists)
-                                .allMatch(it -> BuildLayout.isWithin(it, assumed.dedicated(role))));
+                                .allMatch(it ->
+                                        BuildLayout.isWithin(
+                                                it, assumed.dedicatedDirectories(role))));
     }
 }

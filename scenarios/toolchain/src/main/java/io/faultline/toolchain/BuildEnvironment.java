@@ -39,14 +39,14 @@ public record BuildEnvironment(Map<String, String> variables, List<Path> wrapper
     }
 
     /// The user's home directory. Scripts take it from `HOME`, and the JVM from the account.
-    public Stream<Path> homes() {
+    public Stream<Path> homeDirectories() {
         return Stream.concat(get("HOME").stream(), Stream.of(System.getProperty("user.home")))
                 .map(Path::of)
                 .filter(Path::isAbsolute);
     }
 
     /// Finds a command on the `PATH`.
-    public Optional<Path> command(String name) {
+    public Optional<Path> findCommand(String name) {
         return get("PATH").stream()
                 .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
                 .map(directory -> new File(directory, name))
@@ -56,18 +56,18 @@ public record BuildEnvironment(Map<String, String> variables, List<Path> wrapper
     }
 
     /// The directory above the `bin` of a command, after following symbolic links.
-    Optional<Path> installation(String name) {
-        return command(name).map(it -> real(it).resolve("../..").normalize());
+    Optional<Path> installationDirectory(String name) {
+        return findCommand(name).map(it -> realPath(it).resolve("../..").normalize());
     }
 
     /// The file that identifies the JDK on which the tool runs.
-    Path jdkRelease() {
-        var home = get(JAVA_HOME).map(Path::of).or(() -> installation("java"));
-        return real(home.orElseGet(BuildEnvironment::ownJava)).resolve("release");
+    Path jdkReleaseFile() {
+        var home = get(JAVA_HOME).map(Path::of).or(() -> installationDirectory("java"));
+        return realPath(home.orElseGet(BuildEnvironment::ownJavaHome)).resolve("release");
     }
 
     /// A process in this environment. It uses Faultline's own Java if it would find no other.
-    public ProcessBuilder process(List<String> command, Path directory) {
+    public ProcessBuilder processBuilder(List<String> command, Path directory) {
         var process = new ProcessBuilder(command).directory(directory.toFile());
         process.environment().keySet().retainAll(variables.keySet());
         variables.forEach((name, value) -> {
@@ -76,23 +76,23 @@ public record BuildEnvironment(Map<String, String> variables, List<Path> wrapper
                 process.environment().put(name, value);
             }
         });
-        if (get(JAVA_HOME).isEmpty() && command("java").isEmpty()) {
-            process.environment().put(JAVA_HOME, ownJava().toString());
+        if (get(JAVA_HOME).isEmpty() && findCommand("java").isEmpty()) {
+            process.environment().put(JAVA_HOME, ownJavaHome().toString());
         }
         return process.redirectErrorStream(true);
     }
 
     /// The command that runs a wrapper script, which often loses its execute permission in an
     /// archive.
-    static List<String> script(Path wrapper) {
+    static List<String> wrapperCommand(Path wrapper) {
         return Files.isExecutable(wrapper) ? List.of("" + wrapper) : List.of("sh", "" + wrapper);
     }
 
-    static Path ownJava() {
+    static Path ownJavaHome() {
         return Path.of(System.getProperty("java.home"));
     }
 
-    private static Path real(Path path) {
+    private static Path realPath(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException _) {

@@ -33,7 +33,7 @@ final class BuildInputs {
     private static final Pattern WORD = Pattern.compile("[A-Za-z]\\w*");
 
     /// Virtual file systems, which are ignored because their files change constantly.
-    private static final List<Path> VIRTUAL =
+    private static final List<Path> VIRTUAL_FILE_SYSTEMS =
             List.of(Path.of("/proc"), Path.of("/sys"), Path.of("/dev"));
 
     private final BuildLayout layout;
@@ -46,10 +46,10 @@ final class BuildInputs {
 
     BuildInputs(BuildLayout layout, BuildEnvironment environment) {
         this.layout = layout;
-        var scripts = text(layout.get(Role.SCRIPT));
+        var scripts = concatenatedText(layout.get(Role.SCRIPT));
         unwatched = new UnwatchedFiles(scripts);
         Stream.of(Role.OUTPUT, Role.SHARED_OUTPUT, Role.REPOSITORY)
-                .forEach(role -> excluded.addAll(layout.dedicated(role)));
+                .forEach(role -> excluded.addAll(layout.dedicatedDirectories(role)));
         excluded.add(UserCache.folder());
         layout.get(Role.PROJECT).forEach(this::addProject);
         layout.get(Role.INPUT).forEach(this::addInput);
@@ -76,7 +76,7 @@ final class BuildInputs {
     }
 
     /// The digest of the artifacts of a layout.
-    static String ofArtifacts(BuildLayout layout, BuildEnvironment environment) {
+    static String artifactDigest(BuildLayout layout, BuildEnvironment environment) {
         return digest(fingerprints(layout.get(Role.ARTIFACT)), Set.of(), environment, Set.of());
     }
 
@@ -108,7 +108,7 @@ final class BuildInputs {
     }
 
     /// Concatenates the text of files, skipping missing and unreadable ones.
-    static String text(List<Path> files) {
+    static String concatenatedText(List<Path> files) {
         var text = new StringBuilder();
         for (var file : files) {
             try {
@@ -130,7 +130,7 @@ final class BuildInputs {
     private void addInput(Path input) {
         if (!Files.exists(input)
                 || BuildLayout.isWithin(input, excluded)
-                || BuildLayout.isWithin(input, VIRTUAL)
+                || BuildLayout.isWithin(input, VIRTUAL_FILE_SYSTEMS)
                 || input.endsWith(".git")
                 || layout.get(Role.PROJECT).stream().anyMatch(it -> it.startsWith(input))) {
             return;
@@ -161,8 +161,8 @@ final class BuildInputs {
                 if (!Files.isDirectory(entry)) {
                     addFile(entry, isSource);
                 } else if (!excluded.contains(entry)
-                        && !UnwatchedFiles.hasDirectory(entry, isSource)
-                        && !isTests(entry)) {
+                        && !UnwatchedFiles.ignoresDirectory(entry, isSource)
+                        && !isTestDirectory(entry)) {
                     walk(entry, isSource || entry.endsWith("src"), above);
                 }
             }
@@ -172,7 +172,7 @@ final class BuildInputs {
         }
     }
 
-    private boolean isTests(Path directory) {
+    private boolean isTestDirectory(Path directory) {
         return directory.endsWith("src/test")
                 && !layout.get(Role.INPUT).contains(directory.getParent());
     }
@@ -180,7 +180,7 @@ final class BuildInputs {
     private void addFile(Path file, boolean isSource) {
         if (Files.isRegularFile(file)
                 && Files.isReadable(file)
-                && !unwatched.hasFile(file, isSource)) {
+                && !unwatched.ignoresFile(file, isSource)) {
             files.put(file, FileFingerprint.of(file));
         }
     }

@@ -16,35 +16,38 @@ record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
     private static final String REMEDY = "install it, and set JAVA_HOME_%s to its directory";
 
     /// Where SDKMAN, IntelliJ IDEA and Gradle install JDKs.
-    private static final List<String> IN_HOME =
+    private static final List<String> USER_JDK_DIRECTORIES =
             List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
 
     /// @throws IllegalArgumentException if no such JDK is installed and none can be installed
     Path require(int version) {
-        return installed(version)
+        return findInstalled(version)
                 .or(() ->
-                        conda().get(specification(version), REMEDY.formatted(version))
-                                .map(BuildJdks::inConda))
+                        conda().get(condaSpecification(version), REMEDY.formatted(version))
+                                .map(BuildJdks::condaJavaHome))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "the build needs JDK %s, which was not found; %s, or install micromamba"
                                         .formatted(version, REMEDY.formatted(version))));
     }
 
-    Optional<Path> installed(int version) {
+    Optional<Path> findInstalled(int version) {
         var variable = "JAVA_HOME_" + version;
         return Stream.of(
                         // The second form is that of GitHub's runners.
                         Stream.of(variable, variable + "_X64")
                                 .flatMap(name -> environment.get(name).stream())
                                 .map(Path::of),
-                        Stream.of(environment.jdkRelease().getParent(), BuildEnvironment.ownJava()),
+                        Stream.of(
+                                environment.jdkReleaseFile().getParent(),
+                                BuildEnvironment.ownJavaHome()),
                         entries(Path.of("/usr/lib/jvm")),
                         environment
-                                .homes()
-                                .flatMap(home -> IN_HOME.stream().map(home::resolve))
+                                .homeDirectories()
+                                .flatMap(home -> USER_JDK_DIRECTORIES.stream().map(home::resolve))
                                 .flatMap(BuildJdks::entries),
-                        conda().existing(specification(version)).stream().map(BuildJdks::inConda))
+                        conda().findExisting(condaSpecification(version)).stream()
+                                .map(BuildJdks::condaJavaHome))
                 .flatMap(homes -> homes)
                 .filter(home -> Files.isExecutable(home.resolve("bin/javac")))
                 .filter(home -> versionOf(home).equals(Optional.of(version)))
@@ -53,7 +56,7 @@ record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
 
     /// The version of the JDK that builds by default.
     Optional<Integer> defaultVersion() {
-        return versionOf(environment.jdkRelease().getParent());
+        return versionOf(environment.jdkReleaseFile().getParent());
     }
 
     private static Optional<Integer> versionOf(Path home) {
@@ -80,12 +83,12 @@ record BuildJdks(BuildEnvironment environment, Consumer<String> progress) {
         return new CondaEnvironments(environment, UserCache.folder().resolve("jdks"), progress);
     }
 
-    private static String specification(int version) {
+    private static String condaSpecification(int version) {
         return "openjdk=" + version;
     }
 
     /// The package of JDK 8 has its files at the top of the environment.
-    private static Path inConda(Path prefix) {
+    private static Path condaJavaHome(Path prefix) {
         var home = prefix.resolve("lib/jvm");
         return Files.isDirectory(home) ? home : prefix;
     }

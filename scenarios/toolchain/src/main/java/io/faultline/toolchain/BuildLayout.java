@@ -50,7 +50,7 @@ record BuildLayout(Map<Role, List<Path>> paths) {
     }
 
     /// The directories in a role, except those that also hold a module or its sources.
-    List<Path> dedicated(Role role) {
+    List<Path> dedicatedDirectories(Role role) {
         var sources = get(Role.PROJECT).stream().map(project -> project.resolve("src")).toList();
         return get(role).stream()
                 .filter(path -> sources.stream().noneMatch(it -> it.startsWith(path)))
@@ -63,7 +63,7 @@ record BuildLayout(Map<Role, List<Path>> paths) {
     }
 
     void store(Properties to) {
-        paths.forEach((role, all) -> to.put(role.name(), ProjectModule.joined(all)));
+        paths.forEach((role, all) -> to.put(role.name(), ProjectModule.joinClassPath(all)));
     }
 
     static BuildLayout read(Properties from) {
@@ -71,7 +71,9 @@ record BuildLayout(Map<Role, List<Path>> paths) {
         for (var role : Role.values()) {
             layout =
                     layout.with(
-                            role, ProjectModule.split(from.getProperty(role.name(), "")).stream());
+                            role,
+                            ProjectModule.splitClassPath(from.getProperty(role.name(), ""))
+                                    .stream());
         }
         return layout;
     }

@@ -18,44 +18,47 @@ import java.util.stream.Stream;
 /// The result of a Maven or Gradle build, stored in the cache with a copy of the compiled classes.
 /// The copy stays valid when the user cleans the project or compiles another branch.
 ///
-/// @param reported the paths that the build tool read and wrote, and the artifacts that it used
-/// @param artifacts the digest of these artifacts
-record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String artifacts) {
+/// @param reportedLayout the paths that the build tool read and wrote, and the artifacts that it
+///   used
+/// @param artifactDigest the digest of these artifacts
+record BuildSnapshot(
+        List<ProjectModule> modules, BuildLayout reportedLayout, String artifactDigest) {
 
-    private static final String NAME = "modules.properties";
+    private static final String FILE_NAME = "modules.properties";
 
     /// Spring Boot omits these jars from a packaged application: they restart the application and
     /// start Docker.
-    private static final List<String> DEVELOPMENT_ONLY =
+    private static final List<String> DEVELOPMENT_ONLY_JARS =
             List.of("spring-boot-devtools-", "spring-boot-docker-compose-");
 
     /// Builds a project, and stores the result in an empty directory.
-    static void take(ProjectBuild build, ProjectCopy copy, Path to) throws IOException {
+    static void buildAndStore(ProjectBuild build, ProjectCopy copy, Path to) throws IOException {
         var work = Files.createDirectory(to.resolve("work"));
         var compiled = build.compile(copy, work, to.resolve("build.log"));
         CacheEntry.delete(work);
         var stored = new Properties();
         var copies = new LinkedHashMap<Path, Path>();
-        var built = new ArrayList<>(compiled.reported().dedicated(Role.OUTPUT));
-        built.addAll(compiled.reported().dedicated(Role.SHARED_OUTPUT));
+        var built = new ArrayList<>(compiled.reportedLayout().dedicatedDirectories(Role.OUTPUT));
+        built.addAll(compiled.reportedLayout().dedicatedDirectories(Role.SHARED_OUTPUT));
         var jars = new ArrayList<Path>();
         int count = 0;
         for (var module : compiled.modules()) {
-            var outputs = copied(module.outputs(), copy, built, to, copies);
+            var outputs = classPathWithCopies(module.outputs(), copy, built, to, copies);
             if (!outputs.isEmpty()) {
                 var key = count++ + ".";
-                var dependencies = copied(module.dependencies(), copy, built, to, copies);
+                var dependencies =
+                        classPathWithCopies(module.dependencies(), copy, built, to, copies);
                 dependencies.stream().filter(it -> !it.startsWith(to)).forEach(jars::add);
                 var mains = module.mainClasses();
                 if (module.launcher().isPresent()) {
                     var jar = module.launcher().get();
                     var application = copy(jar.getParent(), to.resolve(key + "application"));
                     stored.put(key + "launcher", application.resolve(jar.getFileName()).toString());
-                    mains = MainClasses.namedBy(jar).stream().toList();
+                    mains = MainClasses.manifestMainClass(jar).stream().toList();
                 }
                 stored.put(key + "directory", module.directory().toString());
-                stored.put(key + "outputs", ProjectModule.joined(outputs));
-                stored.put(key + "dependencies", ProjectModule.joined(dependencies));
+                stored.put(key + "outputs", ProjectModule.joinClassPath(outputs));
+                stored.put(key + "dependencies", ProjectModule.joinClassPath(dependencies));
                 stored.put(
                         key + "main",
                         String.join(
@@ -63,15 +66,18 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
             }
         }
         var reported =
-                compiled.reported()
+                compiled.reportedLayout()
                         .with(Role.ARTIFACT, jars.stream().flatMap(BuildSnapshot::withPom))
                         .with(
                                 Role.ARTIFACT,
-                                build.layout(compiled.reported()).get(Role.ARTIFACT).stream());
+                                build
+                                        .layout(compiled.reportedLayout())
+                                        .get(Role.ARTIFACT)
+                                        .stream());
         reported.store(stored);
-        stored.put("artifacts", BuildInputs.ofArtifacts(reported, build.environment));
+        stored.put("artifacts", BuildInputs.artifactDigest(reported, build.environment));
         stored.put("modules", Integer.toString(count));
-        try (var out = Files.newOutputStream(to.resolve(NAME))) {
+        try (var out = Files.newOutputStream(to.resolve(FILE_NAME))) {
             stored.store(out, null);
         }
     }
@@ -82,7 +88,7 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
     }
 
     /// A class path in which the build's own products are replaced by copies.
-    private static List<Path> copied(
+    private static List<Path> classPathWithCopies(
             List<Path> places,
             ProjectCopy project,
             List<Path> outputs,
@@ -94,10 +100,10 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
             var name = place.getFileName().toString();
             if (!Files.exists(place)
                     || name.endsWith(".pom")
-                    || DEVELOPMENT_ONLY.stream().anyMatch(name::startsWith)) {
+                    || DEVELOPMENT_ONLY_JARS.stream().anyMatch(name::startsWith)) {
                 continue;
             }
-            var original = project.original(place);
+            var original = project.originalPath(place);
             boolean isProduct =
                     Files.isDirectory(place)
                             || !Files.isRegularFile(original)
@@ -124,7 +130,7 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
 
     static BuildSnapshot read(Path directory) throws IOException {
         var stored = new Properties();
-        try (var in = Files.newInputStream(directory.resolve(NAME))) {
+        try (var in = Files.newInputStream(directory.resolve(FILE_NAME))) {
             stored.load(in);
         }
         return new BuildSnapshot(
@@ -138,8 +144,8 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
     private static ProjectModule module(Properties stored, String key) {
         return new ProjectModule(
                 Path.of(stored.getProperty(key + "directory")),
-                ProjectModule.split(stored.getProperty(key + "outputs")),
-                ProjectModule.split(stored.getProperty(key + "dependencies")),
+                ProjectModule.splitClassPath(stored.getProperty(key + "outputs")),
+                ProjectModule.splitClassPath(stored.getProperty(key + "dependencies")),
                 Stream.of(stored.getProperty(key + "main").split(" "))
                         .filter(name -> !name.isEmpty())
                         .toList(),
@@ -147,14 +153,15 @@ record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String a
     }
 
     /// Whether all class path entries of the modules still exist.
-    boolean exists() {
+    boolean classPathsExist() {
         return modules.stream()
-                .flatMap(module -> ProjectModule.split(module.classPath()).stream())
+                .flatMap(module -> ProjectModule.splitClassPath(module.classPath()).stream())
                 .allMatch(Files::exists);
     }
 
     /// Whether the class paths still exist and the artifacts used by the build are unchanged.
     boolean isCurrent(BuildEnvironment environment) {
-        return exists() && BuildInputs.ofArtifacts(reported, environment).equals(artifacts);
+        return classPathsExist()
+                && BuildInputs.artifactDigest(reportedLayout, environment).equals(artifactDigest);
     }
 }

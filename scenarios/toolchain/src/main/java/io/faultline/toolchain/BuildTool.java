@@ -12,16 +12,16 @@ public enum BuildTool {
     GRADLE("build", "./gradlew installDist", "build.gradle", "build.gradle.kts"),
     MAVEN("target", "mvn package", "pom.xml");
 
-    private final Path output;
+    private final Path outputDirectory;
     private final String command;
-    private final List<String> files;
+    private final List<String> buildFiles;
 
-    /// @param output the tool's output directory
-    /// @param files the build files that identify a project
-    BuildTool(String output, String command, String... files) {
-        this.output = Path.of(output);
+    /// @param outputDirectory the tool's output directory
+    /// @param buildFiles the build files that identify a project
+    BuildTool(String outputDirectory, String command, String... buildFiles) {
+        this.outputDirectory = Path.of(outputDirectory);
         this.command = command;
-        this.files = List.of(files);
+        this.buildFiles = List.of(buildFiles);
     }
 
     /// The build command that would create a path, if the path is in a tool's output directory.
@@ -35,12 +35,12 @@ public enum BuildTool {
     }
 
     /// Whether a directory is the output directory of a Gradle or Maven project.
-    public static boolean isOutput(Path folder) {
+    public static boolean isOutputDirectory(Path folder) {
         return Stream.of(values()).anyMatch(tool -> tool.buildsInto(folder));
     }
 
     private boolean buildsInto(Path folder) {
-        return folder.endsWith(output)
-                && files.stream().anyMatch(file -> Files.exists(folder.resolveSibling(file)));
+        return folder.endsWith(outputDirectory)
+                && buildFiles.stream().anyMatch(file -> Files.exists(folder.resolveSibling(file)));
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class BundledClasses {
 
     /// Each copy is checked for damage once in a JVM.
-    private static final Map<String, Path> EXTRACTED = new HashMap<>(); // never iterated
+    private static final Map<String, Path> EXTRACTED_PACKAGES = new HashMap<>(); // never iterated
 
     private BundledClasses() {}
 
@@ -43,7 +43,7 @@ public final class BundledClasses {
     }
 
     /// A class path entry with only the classes of [io.faultline.client].
-    public static Path clients() {
+    public static Path clientClassPath() {
         return extract(Entries.class, Entries.class.getPackageName());
     }
 
@@ -51,17 +51,18 @@ public final class BundledClasses {
     ///
     /// @param neighbour any class in the jar or directory that has the package
     public static synchronized Path extract(Class<?> neighbour, String packageName) {
-        if (!EXTRACTED.containsKey(packageName) || !Files.isDirectory(EXTRACTED.get(packageName))) {
+        if (!EXTRACTED_PACKAGES.containsKey(packageName)
+                || !Files.isDirectory(EXTRACTED_PACKAGES.get(packageName))) {
             var source = location(neighbour).orElseThrow();
             // Opened by path: a jar that is opened by URI can be open only once in a JVM.
             try (var jar = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source)) {
                 var root = jar == null ? source : jar.getPath("/");
-                EXTRACTED.put(packageName, copy(root, packageName.replace('.', '/')));
+                EXTRACTED_PACKAGES.put(packageName, copy(root, packageName.replace('.', '/')));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        return EXTRACTED.get(packageName);
+        return EXTRACTED_PACKAGES.get(packageName);
     }
 
     private static Path copy(Path root, String directory) throws IOException {

@@ -21,10 +21,10 @@ import java.util.zip.CheckedInputStream;
 /// the checksums of its files, and is rebuilt if a file is missing or corrupt.
 public record CacheEntry(Path directory) {
 
-    private static final String CHECKSUMS = "checksums";
+    private static final String CHECKSUM_FILE = "checksums";
 
     /// Serialises builds within this JVM, which may hold a given file lock only once.
-    private static final Object BUILDING = new Object();
+    private static final Object BUILD_LOCK = new Object();
 
     /// Fills an empty directory.
     @FunctionalInterface
@@ -49,7 +49,7 @@ public record CacheEntry(Path directory) {
     /// @param isCurrent is asked with the directory of an intact entry
     public Path get(Builder builder, Predicate<Path> isCurrent) throws IOException {
         if (!isIntact() || !isCurrent.test(directory)) {
-            synchronized (BUILDING) {
+            synchronized (BUILD_LOCK) {
                 try (var lock =
                         FileChannel.open(
                                 directory.resolveSibling("lock"),
@@ -59,7 +59,7 @@ public record CacheEntry(Path directory) {
                     if (!isIntact() || !isCurrent.test(directory)) {
                         delete(directory);
                         builder.build(Files.createDirectory(directory));
-                        Files.write(directory.resolve(CHECKSUMS), checksums());
+                        Files.write(directory.resolve(CHECKSUM_FILE), checksums());
                     }
                 }
             }
@@ -88,12 +88,12 @@ public record CacheEntry(Path directory) {
 
     /// Forces the next [#get] to rebuild the entry.
     void invalidate() throws IOException {
-        Files.deleteIfExists(directory.resolve(CHECKSUMS));
+        Files.deleteIfExists(directory.resolve(CHECKSUM_FILE));
     }
 
     boolean isIntact() {
         try {
-            return Arrays.equals(Files.readAllBytes(directory.resolve(CHECKSUMS)), checksums());
+            return Arrays.equals(Files.readAllBytes(directory.resolve(CHECKSUM_FILE)), checksums());
         } catch (IOException _) {
             return false;
         }
@@ -107,7 +107,7 @@ public record CacheEntry(Path directory) {
                         .append(' ')
                         .append(directory.relativize(file))
                         .append('\n');
-            } else if (!file.equals(directory.resolve(CHECKSUMS))) {
+            } else if (!file.equals(directory.resolve(CHECKSUM_FILE))) {
                 try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
                     in.transferTo(OutputStream.nullOutputStream());
                     text.append(Long.toHexString(in.getChecksum().getValue()));

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 /// and proxies apply.
 public record CondaEnvironments(
         BuildEnvironment environment, Path cache, Consumer<String> progress) {
-    private static final String COMPLETE = ".faultline-complete";
+    private static final String COMPLETION_MARKER = ".faultline-complete";
     private static final int QUOTED_LINES = 3;
 
     public Optional<Path> tool() {
         return Stream.of("micromamba", "mamba", "conda")
-                .flatMap(name -> environment.command(name).stream())
+                .flatMap(name -> environment.findCommand(name).stream())
                 .findFirst();
     }
 
@@ -33,9 +33,9 @@ public record CondaEnvironments(
     }
 
     /// @param specification such as `postgresql=17`
-    public Optional<Path> existing(String specification) {
+    public Optional<Path> findExisting(String specification) {
         return Optional.of(directory(specification))
-                .filter(it -> Files.exists(it.resolve(COMPLETE)));
+                .filter(it -> Files.exists(it.resolve(COMPLETION_MARKER)));
     }
 
     /// Returns the environment, creating it if necessary; empty if it does not exist and no conda
@@ -44,7 +44,7 @@ public record CondaEnvironments(
     /// @param remedy advice for the user if the tool fails
     /// @throws IllegalArgumentException if the tool fails
     public Optional<Path> get(String specification, String remedy) {
-        return existing(specification)
+        return findExisting(specification)
                 .or(() -> tool().map(tool -> create(tool, specification, remedy)));
     }
 
@@ -56,10 +56,10 @@ public record CondaEnvironments(
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE)) {
             lock.lock();
-            if (existing(specification).isEmpty()) {
+            if (findExisting(specification).isEmpty()) {
                 CacheEntry.delete(directory);
                 install(tool, specification, directory, remedy);
-                Files.createFile(directory.resolve(COMPLETE));
+                Files.createFile(directory.resolve(COMPLETION_MARKER));
             }
             return directory;
         } catch (IOException e) {
@@ -77,7 +77,7 @@ public record CondaEnvironments(
                         .formatted(specification, tool.getFileName(), directory));
         var process =
                 environment
-                        .process(
+                        .processBuilder(
                                 List.of(
                                         tool.toString(),
                                         "create",
@@ -97,7 +97,7 @@ public record CondaEnvironments(
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
                     .forEach(line -> {
-                        progress.accept("  " + Printable.of(line));
+                        progress.accept("  " + Printable.sanitize(line));
                         last.add(line);
                         if (last.size() > QUOTED_LINES) {
                             last.remove();

@@ -13,7 +13,7 @@ import java.util.List;
 /// Lists the contents of directories.
 public final class Directories {
 
-    private static final int MOST_FILES = 100_000;
+    private static final int MAX_FILES = 100_000;
 
     private Directories() {}
 
@@ -29,7 +29,7 @@ public final class Directories {
                         public FileVisitResult visitFile(
                                 Path file, BasicFileAttributes attributes) {
                             found.add(file);
-                            return found.size() < MOST_FILES
+                            return found.size() < MAX_FILES
                                     ? FileVisitResult.CONTINUE
                                     : FileVisitResult.TERMINATE;
                         }

@@ -18,20 +18,20 @@ import java.util.zip.CRC32C;
 record FileFingerprint(String value, Set<String> variables) {
 
     /// A larger file is not read or copied. Its size and modification time stand for its content.
-    static final long LARGE = 16 << 20;
+    static final long MAX_READ_BYTES = 16 << 20;
 
     private static final FileFingerprint UNREADABLE = new FileFingerprint("unreadable", Set.of());
     private static final Pattern VARIABLE = Pattern.compile("env\\.(\\w+)");
-    private static final FileMemo<Path, FileFingerprint> KNOWN = new FileMemo<>();
+    private static final FileMemo<Path, FileFingerprint> CACHE = new FileMemo<>();
 
     static FileFingerprint of(Path file) {
-        return KNOWN.get(file, List.of(file), () -> read(file));
+        return CACHE.get(file, List.of(file), () -> read(file));
     }
 
     private static FileFingerprint read(Path file) {
         try {
             long size = Files.size(file);
-            if (size > LARGE) {
+            if (size > MAX_READ_BYTES) {
                 return new FileFingerprint(size + " " + Files.getLastModifiedTime(file), Set.of());
             }
             var bytes = Files.readAllBytes(file);

@@ -24,34 +24,34 @@ import java.util.zip.CRC32C;
 public final class FileHashes {
 
     private static final long MAX_CACHE_BYTES = 4 << 20;
-    private static final int DIGITS = 64;
+    private static final int HASH_DIGITS = 64;
     private static final int CHECKSUM_DIGITS = 8;
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     /// A file system may count time in steps this long, so a younger file can change without a new
     /// stamp.
-    private static final Duration SETTLED = Duration.ofSeconds(2);
+    private static final Duration TIMESTAMP_GRANULARITY = Duration.ofSeconds(2);
 
     private static FileHashes shared;
 
-    private final Path cache;
+    private final Path cacheFile;
     private final Clock clock;
 
     /// The lines by their stamps; never iterated.
-    private final Map<String, String> lines = new ConcurrentHashMap<>();
+    private final Map<String, String> linesByStamp = new ConcurrentHashMap<>();
 
-    FileHashes(Path cache, Clock clock) {
-        this.cache = cache;
+    FileHashes(Path cacheFile, Clock clock) {
+        this.cacheFile = cacheFile;
         this.clock = clock;
         try {
-            if (Files.size(cache) > MAX_CACHE_BYTES) {
-                Files.delete(cache);
+            if (Files.size(cacheFile) > MAX_CACHE_BYTES) {
+                Files.delete(cacheFile);
             }
-            for (var line : Files.readAllLines(cache, StandardCharsets.ISO_8859_1)) {
-                lines.put(line.substring(0, Math.max(0, line.indexOf(' '))), line);
+            for (var line : Files.readAllLines(cacheFile, StandardCharsets.ISO_8859_1)) {
+                linesByStamp.put(line.substring(0, Math.max(0, line.indexOf(' '))), line);
             }
         } catch (IOException _) {
-            lines.clear(); // There is no cache yet.
+            linesByStamp.clear(); // There is no cache yet.
         }
     }
 
@@ -73,7 +73,7 @@ public final class FileHashes {
 
     String hash(Path file) throws IOException {
         var stamp = FileStamp.of(file);
-        var known = stamp.flatMap(this::known);
+        var known = stamp.flatMap(this::cachedHash);
         if (known.isPresent()) {
             return known.get();
         }
@@ -81,7 +81,7 @@ public final class FileHashes {
                 stamp.isPresent()
                         && ((FileTime) Files.getAttribute(file, "unix:ctime"))
                                 .toInstant()
-                                .plus(SETTLED)
+                                .plus(TIMESTAMP_GRANULARITY)
                                 .isBefore(clock.instant());
         var hash = compute(file);
         if (isSettled && stamp.equals(FileStamp.of(file))) {
@@ -90,16 +90,16 @@ public final class FileHashes {
         return hash;
     }
 
-    private Optional<String> known(String stamp) {
-        var line = lines.getOrDefault(stamp, "");
+    private Optional<String> cachedHash(String stamp) {
+        var line = linesByStamp.getOrDefault(stamp, "");
         int start = stamp.length() + 1;
-        return line.length() == start + DIGITS + CHECKSUM_DIGITS
-                ? Optional.of(line.substring(start, start + DIGITS))
-                        .filter(it -> line.equals(line(stamp, it)))
+        return line.length() == start + HASH_DIGITS + CHECKSUM_DIGITS
+                ? Optional.of(line.substring(start, start + HASH_DIGITS))
+                        .filter(it -> line.equals(cacheLine(stamp, it)))
                 : Optional.empty();
     }
 
-    private static String line(String stamp, String hash) {
+    private static String cacheLine(String stamp, String hash) {
         var text = stamp + " " + hash;
         var checksum = new CRC32C();
         checksum.update(text.getBytes(StandardCharsets.ISO_8859_1));
@@ -107,11 +107,11 @@ public final class FileHashes {
     }
 
     private void store(String stamp, String hash) {
-        var line = line(stamp, hash);
-        lines.put(stamp, line);
+        var line = cacheLine(stamp, hash);
+        linesByStamp.put(stamp, line);
         try {
             Files.writeString(
-                    cache, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    cacheFile, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException _) {
             // The next process computes the hash again.
         }
@@ -119,7 +119,7 @@ public final class FileHashes {
 
     private static String compute(Path file) throws IOException {
         var digest = digest();
-        var buffer = new byte[BUFFER];
+        var buffer = new byte[BUFFER_SIZE];
         try (var in = Files.newInputStream(file)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 digest.update(buffer, 0, count);

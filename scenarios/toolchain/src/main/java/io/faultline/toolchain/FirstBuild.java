@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public record FirstBuild(Project project, List<ProjectModule> modules) {
 
     private static final List<Integer> LONG_TERM_RELEASES = List.of(17, 21, 25);
-    private static final List<String> DRIVERS =
+    private static final List<String> DATABASE_DRIVERS =
             List.of("postgresql", "mariadb-java-client", "mysql-connector-j");
 
     /// Builds with the default JDK, and if that fails, with the one that the project was probably
@@ -26,7 +26,7 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
         var poms = Pom.in(directory).allModules().stream().map(Pom::in).toList();
         var arguments = Optional.of(arguments(poms)).filter(it -> !it.isEmpty());
         var declared =
-                ProjectBuild.upwardsFrom(directory)
+                ProjectBuild.selfAndAncestors(directory)
                         .flatMap(at -> Pom.in(at).javaVersion().stream())
                         .findFirst()
                         .map(version ->
@@ -35,7 +35,7 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
                                         .findFirst()
                                         .orElse(version));
         var other =
-                declared.or(() -> Optional.of(21).filter(it -> jdks.installed(it).isPresent()))
+                declared.or(() -> Optional.of(21).filter(it -> jdks.findInstalled(it).isPresent()))
                         .filter(version -> !jdks.defaultVersion().equals(Optional.of(version)));
         var usual = new Project(directory.toString(), arguments, Optional.empty());
         var second = new Project(directory.toString(), arguments, other);
@@ -44,7 +44,7 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
         }
         if (declared.isPresent()
                 && jdks.defaultVersion().filter(it -> it < declared.get()).isPresent()
-                && jdks.installed(other.get()).isPresent()) {
+                && jdks.findInstalled(other.get()).isPresent()) {
             return of(second, progress);
         }
         try {
@@ -65,7 +65,7 @@ public record FirstBuild(Project project, List<ProjectModule> modules) {
     /// Selects the Maven profile that has the database driver, and skips a front end's build.
     private static List<String> arguments(List<Pom> poms) {
         var arguments = new ArrayList<String>();
-        DRIVERS.stream()
+        DATABASE_DRIVERS.stream()
                 .filter(driver -> poms.stream().anyMatch(pom -> pom.hasArtifact(driver)))
                 .findFirst()
                 .flatMap(driver ->

@@ -16,44 +16,44 @@ import java.util.stream.Stream;
 /// script adds the task that reports the class paths, so the project needs no plugin.
 final class GradleBuild extends ProjectBuild {
 
-    private static final String SCRIPT = "class-path.gradle";
+    private static final String INIT_SCRIPT = "class-path.gradle";
 
     GradleBuild(Path directory, List<String> arguments, BuildEnvironment environment) {
         super(directory, arguments, environment, "Gradle", "gradle");
     }
 
     static boolean hasScript(Path directory) {
-        return has(directory, "build") || has(directory, "settings");
+        return hasScriptNamed(directory, "build") || hasScriptNamed(directory, "settings");
     }
 
-    private static boolean has(Path directory, String script) {
+    private static boolean hasScriptNamed(Path directory, String script) {
         return Stream.of(".gradle", ".gradle.kts")
                 .anyMatch(suffix -> Files.isRegularFile(directory.resolve(script + suffix)));
     }
 
     @Override
     Path root() {
-        return upwardsFrom(directory)
-                .filter(at -> has(at, "settings"))
+        return selfAndAncestors(directory)
+                .filter(at -> hasScriptNamed(at, "settings"))
                 .findFirst()
                 .orElse(directory);
     }
 
     @Override
-    BuildLayout declared(BuildLayout reported) {
+    BuildLayout withDeclaredPaths(BuildLayout reported) {
         return GradleLayout.of(root(), environment, reported);
     }
 
     @Override
-    Optional<List<String>> installed() {
-        return environment.command("gradle").map(BuildEnvironment::script);
+    Optional<List<String>> installedCommand() {
+        return environment.findCommand("gradle").map(BuildEnvironment::wrapperCommand);
     }
 
     /// The copy is replaced between builds, so a daemon must not remember the state of its files.
     @Override
     Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException {
-        var script = work.resolve(SCRIPT);
-        try (var in = GradleBuild.class.getResourceAsStream(SCRIPT)) {
+        var script = work.resolve(INIT_SCRIPT);
+        try (var in = GradleBuild.class.getResourceAsStream(INIT_SCRIPT)) {
             Files.copy(in, script);
         }
         var reports = Files.createDirectory(work.resolve("modules"));
@@ -73,27 +73,27 @@ final class GradleBuild extends ProjectBuild {
                         "faultlineClassPath"),
                 log);
         var modules = new ArrayList<ProjectModule>();
-        for (var report : read(reports)) {
+        for (var report : readReports(reports)) {
             modules.add(
                     new ProjectModule(
-                            copy.original(Path.of(report.getProperty("directory"))),
+                            copy.originalPath(Path.of(report.getProperty("directory"))),
                             paths(report, "outputs").toList(),
                             paths(report, "dependencies").toList(),
                             Stream.ofNullable(report.getProperty("main")).toList(),
                             paths(report, "launcher").filter(Files::isRegularFile).findFirst()));
         }
         var layout = BuildLayout.EMPTY;
-        for (var report : read(layouts)) {
+        for (var report : readReports(layouts)) {
             layout =
                     copy.withOutputs(layout, paths(report, "outputs"))
-                            .with(Role.PROJECT, paths(report, "projects").map(copy::original))
-                            .with(Role.INPUT, paths(report, "inputs").map(copy::original))
-                            .with(Role.REPOSITORY, paths(report, "home").map(copy::original));
+                            .with(Role.PROJECT, paths(report, "projects").map(copy::originalPath))
+                            .with(Role.INPUT, paths(report, "inputs").map(copy::originalPath))
+                            .with(Role.REPOSITORY, paths(report, "home").map(copy::originalPath));
         }
         return new Compiled(modules, layout);
     }
 
-    private static List<Properties> read(Path directory) throws IOException {
+    private static List<Properties> readReports(Path directory) throws IOException {
         var reports = new ArrayList<Properties>();
         for (var file : Directories.files(directory).stream().sorted().toList()) {
             var report = new Properties();
@@ -106,7 +106,7 @@ final class GradleBuild extends ProjectBuild {
     }
 
     private static Stream<Path> paths(Properties report, String key) {
-        return ProjectModule.split(report.getProperty(key, "")).stream();
+        return ProjectModule.splitClassPath(report.getProperty(key, "")).stream();
     }
 
     /// The first compiler error, or else Gradle's "What went wrong" section.

@@ -19,12 +19,13 @@ import java.util.stream.Stream;
 /// literal in a script is treated as a possible path.
 final class GradleLayout {
 
-    private static final String PROPERTIES = "gradle.properties";
-    private static final List<String> SCRIPTS = List.of(".gradle", ".gradle.kts", PROPERTIES);
-    private static final List<String> PLUGIN_SOURCES = List.of(".groovy", ".kt", ".java");
-    private static final List<String> OUTPUTS = List.of("build", ".gradle", ".kotlin");
+    private static final String PROPERTIES_FILE = "gradle.properties";
+    private static final List<String> SCRIPT_SUFFIXES =
+            List.of(".gradle", ".gradle.kts", PROPERTIES_FILE);
+    private static final List<String> PLUGIN_SOURCE_SUFFIXES = List.of(".groovy", ".kt", ".java");
+    private static final List<String> OUTPUT_DIRECTORIES = List.of("build", ".gradle", ".kotlin");
 
-    private static final Pattern STRING = Pattern.compile("\"([^\"\\n]+)\"|'([^'\\n]+)'");
+    private static final Pattern STRING_LITERAL = Pattern.compile("\"([^\"\\n]+)\"|'([^'\\n]+)'");
 
     /// As in `"$rootDir/../api"`.
     private static final Pattern LEADING_VARIABLE = Pattern.compile("^\\$(\\{[^}]*}|[\\w.]+)/");
@@ -36,13 +37,13 @@ final class GradleLayout {
         var homes =
                 Stream.concat(
                                 environment.get("GRADLE_USER_HOME").stream().map(root::resolve),
-                                environment.homes().map(home -> home.resolve(".gradle")))
+                                environment.homeDirectories().map(home -> home.resolve(".gradle")))
                         .toList();
         var layout =
                 reported.with(Role.PROJECT, Stream.of(root)).with(Role.REPOSITORY, homes.stream());
         var scripts = new TreeSet<Path>();
         for (var project : layout.get(Role.PROJECT)) {
-            addScripts(project, layout.dedicated(Role.REPOSITORY), scripts);
+            addScripts(project, layout.dedicatedDirectories(Role.REPOSITORY), scripts);
         }
         var modules =
                 Stream.concat(
@@ -50,25 +51,27 @@ final class GradleLayout {
                                 scripts.stream().map(Path::getParent))
                         .filter(GradleBuild::hasScript)
                         .toList();
-        var installation = environment.installation("gradle").stream().toList();
+        var installation = environment.installationDirectory("gradle").stream().toList();
         Stream.concat(layout.get(Role.REPOSITORY).stream(), installation.stream())
                 .flatMap(GradleLayout::initScripts)
                 .forEach(scripts::add);
         var inputs = new TreeSet<Path>();
         for (var script : List.copyOf(scripts)) {
-            addNamed(script, root, scripts, inputs);
+            addReferencedPaths(script, root, scripts, inputs);
         }
         return layout.with(Role.SCRIPT, scripts.stream())
                 .with(Role.INPUT, inputs.stream())
                 .with(
                         Role.OUTPUT,
-                        modules.stream().flatMap(it -> OUTPUTS.stream().map(it::resolve)))
+                        modules.stream()
+                                .flatMap(it -> OUTPUT_DIRECTORIES.stream().map(it::resolve)))
                 .with(Role.TOOL, installation.stream().map(it -> it.resolve("bin/gradle")));
     }
 
     private static Stream<Path> initScripts(Path home) {
         return Stream.concat(
-                        Stream.of(PROPERTIES, "init.gradle", "init.gradle.kts").map(home::resolve),
+                        Stream.of(PROPERTIES_FILE, "init.gradle", "init.gradle.kts")
+                                .map(home::resolve),
                         Directories.files(home.resolve("init.d")).stream())
                 .filter(Files::isRegularFile);
     }
@@ -78,13 +81,13 @@ final class GradleLayout {
         try {
             for (var entry : Directories.entries(directory)) {
                 if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                    if (endsWith(entry, SCRIPTS)) {
+                    if (endsWith(entry, SCRIPT_SUFFIXES)) {
                         scripts.add(entry);
                     }
                 } else if (entry.endsWith("src")) {
                     pluginSources(entry).forEach(scripts::add);
                 } else if (!excluded.contains(entry)
-                        && !UnwatchedFiles.hasDirectory(entry, false)) {
+                        && !UnwatchedFiles.ignoresDirectory(entry, false)) {
                     addScripts(entry, excluded, scripts);
                 }
             }
@@ -95,12 +98,14 @@ final class GradleLayout {
 
     private static Stream<Path> pluginSources(Path sources) {
         var builds = Stream.of("build.gradle", "build.gradle.kts").map(sources::resolveSibling);
-        var script = BuildInputs.text(builds.toList());
+        var script = BuildInputs.concatenatedText(builds.toList());
         return sources.getParent().endsWith("buildSrc")
                         || script.contains("-gradle-plugin")
                         || script.contains("kotlin-dsl")
                 ? Directories.files(sources).stream()
-                        .filter(file -> endsWith(file, SCRIPTS) || endsWith(file, PLUGIN_SOURCES))
+                        .filter(file ->
+                                endsWith(file, SCRIPT_SUFFIXES)
+                                        || endsWith(file, PLUGIN_SOURCE_SUFFIXES))
                 : Stream.empty();
     }
 
@@ -109,26 +114,29 @@ final class GradleLayout {
     }
 
     /// Adds the paths that a script names, following applied scripts recursively.
-    private static void addNamed(
+    private static void addReferencedPaths(
             Path script, Path root, SortedSet<Path> scripts, SortedSet<Path> inputs) {
         var named =
-                strings(script)
+                stringLiterals(script)
                         .map(text -> LEADING_VARIABLE.matcher(text).replaceFirst(""))
                         .flatMap(text ->
                                 Stream.of(script.getParent(), root)
                                         .flatMap(from -> NamedPaths.in(text, from, false)));
         for (var path : named.toList()) {
             inputs.add(path);
-            if (endsWith(path, SCRIPTS) && Files.isRegularFile(path) && scripts.add(path)) {
-                addNamed(path, root, scripts, inputs);
+            if (endsWith(path, SCRIPT_SUFFIXES) && Files.isRegularFile(path) && scripts.add(path)) {
+                addReferencedPaths(path, root, scripts, inputs);
             }
         }
     }
 
-    private static Stream<String> strings(Path script) {
-        var text = BuildInputs.text(List.of(script));
-        if (!script.endsWith(PROPERTIES)) {
-            return STRING.matcher(text).results().map(it -> it.group(it.group(1) == null ? 2 : 1));
+    private static Stream<String> stringLiterals(Path script) {
+        var text = BuildInputs.concatenatedText(List.of(script));
+        if (!script.endsWith(PROPERTIES_FILE)) {
+            return STRING_LITERAL
+                    .matcher(text)
+                    .results()
+                    .map(it -> it.group(it.group(1) == null ? 2 : 1));
         }
         var properties = new Properties();
         try {

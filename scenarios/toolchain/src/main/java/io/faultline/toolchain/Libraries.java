@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// @param exclusions each as `group:artifact`
 public record Libraries(List<String> artifacts, List<String> boms, List<String> exclusions) {
 
-    private static final String PROJECT =
+    private static final String POM_TEMPLATE =
             """
             <project>
               <modelVersion>4.0.0</modelVersion>
@@ -32,7 +32,8 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
             </project>
             """;
 
-    private static final List<String> COORDINATES = List.of("groupId", "artifactId", "version");
+    private static final List<String> COORDINATE_ELEMENTS =
+            List.of("groupId", "artifactId", "version");
 
     public Libraries {
         artifacts = List.copyOf(artifacts);
@@ -65,18 +66,18 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
                 ? Optional.empty()
                 : Optional.of(
                         new Libraries(
-                                all(entries, Library::artifact),
-                                all(entries, Library::bom),
-                                all(entries, Library::exclude)));
+                                valuesOf(entries, Library::artifact),
+                                valuesOf(entries, Library::bom),
+                                valuesOf(entries, Library::exclude)));
     }
 
-    private static List<String> all(
+    private static List<String> valuesOf(
             List<Library> entries, Function<Library, Optional<String>> key) {
         return entries.stream().flatMap(entry -> key.apply(entry).stream()).toList();
     }
 
     private static boolean lacksVersion(String artifact) {
-        return artifact.split(":").length < COORDINATES.size();
+        return artifact.split(":").length < COORDINATE_ELEMENTS.size();
     }
 
     /// The resolved jars, as a class path. The result is cached, because Maven takes seconds.
@@ -89,7 +90,7 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
     public String classPath(BuildEnvironment environment) {
         var entry = CacheEntry.of("classpath", toString());
         try {
-            if (!areThere(read(entry, environment))) {
+            if (!allJarsExist(read(entry, environment))) {
                 entry.invalidate();
             }
             return read(entry, environment);
@@ -107,29 +108,29 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
         return Files.readString(kept.resolve("classpath"));
     }
 
-    private static boolean areThere(String classPath) {
+    private static boolean allJarsExist(String classPath) {
         return Arrays.stream(classPath.split(File.pathSeparator))
                 .allMatch(jar -> Files.exists(Path.of(jar)));
     }
 
     private String pom() {
-        var excluded = "<exclusions>" + elements("exclusion", exclusions, "") + "</exclusions>";
-        return PROJECT.formatted(
-                elements("dependency", boms, "<type>pom</type><scope>import</scope>"),
-                elements("dependency", artifacts, excluded));
+        var excluded = "<exclusions>" + xmlElements("exclusion", exclusions, "") + "</exclusions>";
+        return POM_TEMPLATE.formatted(
+                xmlElements("dependency", boms, "<type>pom</type><scope>import</scope>"),
+                xmlElements("dependency", artifacts, excluded));
     }
 
-    private static String elements(String name, List<String> coordinates, String rest) {
+    private static String xmlElements(String name, List<String> coordinates, String rest) {
         return coordinates.stream()
-                .map(it -> "<%1$s>%2$s%3$s</%1$s>".formatted(name, coordinates(it), rest))
+                .map(it -> "<%1$s>%2$s%3$s</%1$s>".formatted(name, coordinatesXml(it), rest))
                 .collect(Collectors.joining());
     }
 
-    private static String coordinates(String text) {
+    private static String coordinatesXml(String text) {
         var parts = text.split(":");
         var xml = new StringBuilder();
         for (int i = 0; i < parts.length; i++) {
-            xml.append("<%1$s>%2$s</%1$s>".formatted(COORDINATES.get(i), parts[i]));
+            xml.append("<%1$s>%2$s</%1$s>".formatted(COORDINATE_ELEMENTS.get(i), parts[i]));
         }
         return xml.toString();
     }
@@ -154,7 +155,7 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
                             "dependency:build-classpath",
                             "-DincludeScope=runtime",
                             "-Dmdep.outputFile=" + found));
-            var maven = start(environment.process(command, installed.directory()));
+            var maven = start(environment.processBuilder(command, installed.directory()));
             maven.getOutputStream().close();
             var output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (maven.onExit().join().exitValue() != 0) {
@@ -185,11 +186,11 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
         try {
             return maven.start();
         } catch (IOException e) {
-            throw noMaven(e);
+            throw mavenMissingError(e);
         }
     }
 
-    private static IllegalArgumentException noMaven(IOException cause) {
+    private static IllegalArgumentException mavenMissingError(IOException cause) {
         return new IllegalArgumentException(
                 "libraries, services and Kafka clients require Maven, which cannot be started; put"
                     + " mvn on the PATH, add the wrapper mvnw to the project, or put the jars in a"

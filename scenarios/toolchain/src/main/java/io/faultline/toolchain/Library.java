@@ -23,8 +23,8 @@ public record Library(
                                 + " be *; default: none")
                 Optional<String> exclude) {
 
-    private static final String PART = "[\\w.-]+";
-    private static final String ANY = "(" + PART + "|\\*)";
+    private static final String COORDINATE_PART = "[\\w.-]+";
+    private static final String PART_OR_WILDCARD = "(" + COORDINATE_PART + "|\\*)";
 
     public Library {
         if (Stream.of(artifact, bom, exclude).filter(Optional::isPresent).count() != 1) {
@@ -35,16 +35,16 @@ public record Library(
         }
         require(
                 artifact,
-                PART + "(:" + PART + "){1,2}",
+                COORDINATE_PART + "(:" + COORDINATE_PART + "){1,2}",
                 "a library must be group:artifact:version, as in"
                         + " org.apache.zookeeper:zookeeper:3.9.6");
         require(
                 bom,
-                PART + "(:" + PART + "){2}",
+                COORDINATE_PART + "(:" + COORDINATE_PART + "){2}",
                 "bom must be group:artifact:version, as in org.eclipse.jetty:jetty-bom:12.0.16");
         require(
                 exclude,
-                ANY + ":" + ANY,
+                PART_OR_WILDCARD + ":" + PART_OR_WILDCARD,
                 "exclude must be group:artifact without a version, as in"
                         + " ch.qos.logback:logback-classic or ch.qos.logback:*");
     }

@@ -19,7 +19,7 @@ public final class MainClasses {
     private MainClasses() {}
 
     /// The `Main-Class` attribute of a jar's manifest.
-    public static Optional<String> namedBy(Path place) {
+    public static Optional<String> manifestMainClass(Path place) {
         try (var jar = new JarFile(place.toFile())) {
             return Optional.ofNullable(jar.getManifest())
                     .map(it -> it.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS));

@@ -19,13 +19,13 @@ import javax.lang.model.SourceVersion;
 final class MavenBuild extends ProjectBuild {
 
     /// Separates the directories in the path of a module's class path file.
-    private static final String NEXT = "/@next";
+    private static final String DIRECTORY_SEPARATOR = "/@next";
 
     /// Maven expands this for each module, so the path of the file reveals these directories, and a
     /// main class that the module inherits.
-    private static final String DIRECTORIES =
+    private static final String MODULE_PATH_TEMPLATE =
             String.join(
-                    NEXT,
+                    DIRECTORY_SEPARATOR,
                     "${project.basedir}",
                     "${project.build.outputDirectory}",
                     "${project.build.directory}",
@@ -44,14 +44,14 @@ final class MavenBuild extends ProjectBuild {
             List<Path> classPath) {
 
         static Report read(Path work, Path file) throws IOException {
-            var parts = ("/" + work.relativize(file.getParent())).split(NEXT, -1);
+            var parts = ("/" + work.relativize(file.getParent())).split(DIRECTORY_SEPARATOR, -1);
             return new Report(
                     Path.of(parts[0]),
                     Path.of(parts[1]),
                     Path.of(parts[2]),
                     Path.of(parts[3]),
                     parts[4].substring(1),
-                    ProjectModule.split(Files.readString(file)));
+                    ProjectModule.splitClassPath(Files.readString(file)));
         }
 
         /// The main class of the module's own POM, or else, if it has none among its classes, the
@@ -75,7 +75,7 @@ final class MavenBuild extends ProjectBuild {
     MavenBuild(Path directory, List<String> arguments, BuildEnvironment environment) {
         super(directory, arguments, environment, "Maven", "mvn");
         this.root =
-                upwardsFrom(directory)
+                selfAndAncestors(directory)
                         .filter(at -> at.equals(directory) || aggregates(at, directory))
                         .toList()
                         .getLast();
@@ -91,12 +91,12 @@ final class MavenBuild extends ProjectBuild {
     }
 
     @Override
-    BuildLayout declared(BuildLayout reported) {
+    BuildLayout withDeclaredPaths(BuildLayout reported) {
         return MavenLayout.of(root, arguments, environment, reported);
     }
 
     @Override
-    Optional<List<String>> installed() {
+    Optional<List<String>> installedCommand() {
         return MavenCommand.find(environment).map(MavenCommand::words);
     }
 
@@ -116,7 +116,7 @@ final class MavenBuild extends ProjectBuild {
                                 "-Dmaven.test.skip=true",
                                 "-DincludeScope=runtime",
                                 "-Dmdep.regenerateFile=true",
-                                "-Dmdep.outputFile=" + work + DIRECTORIES + "/classpath"));
+                                "-Dmdep.outputFile=" + work + MODULE_PATH_TEMPLATE + "/classpath"));
         tasks.addAll(
                 isQuarkus
                         ? List.of(QUARKUS_LAYOUT, QUARKUS_NO_IMAGE, "package")
@@ -134,7 +134,7 @@ final class MavenBuild extends ProjectBuild {
         var modules = new ArrayList<ProjectModule>();
         for (var module : pom.allModules()) {
             for (var report : reports) {
-                if (copy.original(report.module).equals(module)) {
+                if (copy.originalPath(report.module).equals(module)) {
                     modules.add(
                             new ProjectModule(
                                     module,
@@ -157,10 +157,12 @@ final class MavenBuild extends ProjectBuild {
     private static BuildLayout layout(ProjectCopy copy, List<Report> reports) {
         var layout =
                 BuildLayout.EMPTY
-                        .with(Role.PROJECT, reports.stream().map(it -> copy.original(it.module)))
+                        .with(
+                                Role.PROJECT,
+                                reports.stream().map(it -> copy.originalPath(it.module)))
                         .with(
                                 Role.REPOSITORY,
-                                reports.stream().map(it -> copy.original(it.repository)));
+                                reports.stream().map(it -> copy.originalPath(it.repository)));
         return copy.withOutputs(
                 layout, reports.stream().flatMap(it -> Stream.of(it.classes, it.output)));
     }

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 /// @param directory the working directory; older wrappers find their files only from their project
 record MavenCommand(List<String> words, Path directory) {
 
-    private static final String SUFFIX =
+    private static final String SCRIPT_SUFFIX =
             System.getProperty("os.name").startsWith("Windows") ? ".cmd" : "";
 
-    private static final String ERROR = "[ERROR]";
+    private static final String ERROR_PREFIX = "[ERROR]";
 
     /// The installed `mvn`, or else the wrapper of one of the environment's directories, of the
     /// working directory or of Faultline's own checkout.
@@ -29,20 +29,20 @@ record MavenCommand(List<String> words, Path directory) {
                         .flatMap(it -> it)
                         .map(it -> it.toAbsolutePath().normalize());
         return environment
-                .command("mvn" + SUFFIX)
+                .findCommand("mvn" + SCRIPT_SUFFIX)
                 .map(it -> new MavenCommand(List.of("" + it), Path.of("").toAbsolutePath()))
                 .or(() -> directories.flatMap(MavenCommand::wrappers).findFirst());
     }
 
     /// Ignores a wrapper owned by another user, because anyone can put one in `/tmp`.
     private static Stream<MavenCommand> wrappers(Path start) {
-        return ProjectBuild.upwardsFrom(start)
-                .map(directory -> directory.resolve("mvnw" + SUFFIX))
-                .filter(wrapper -> Files.isRegularFile(wrapper) && haveOneOwner(wrapper, start))
-                .map(it -> new MavenCommand(BuildEnvironment.script(it), it.getParent()));
+        return ProjectBuild.selfAndAncestors(start)
+                .map(directory -> directory.resolve("mvnw" + SCRIPT_SUFFIX))
+                .filter(wrapper -> Files.isRegularFile(wrapper) && haveSameOwner(wrapper, start))
+                .map(it -> new MavenCommand(BuildEnvironment.wrapperCommand(it), it.getParent()));
     }
 
-    private static boolean haveOneOwner(Path one, Path other) {
+    private static boolean haveSameOwner(Path one, Path other) {
         try {
             return Files.getOwner(one).equals(Files.getOwner(other));
         } catch (IOException _) {
@@ -55,9 +55,11 @@ record MavenCommand(List<String> words, Path directory) {
     static Optional<String> firstError(List<String> output) {
         var errors =
                 output.stream()
-                        .filter(line -> line.startsWith(ERROR) || line.startsWith("[FATAL]"))
+                        .filter(line -> line.startsWith(ERROR_PREFIX) || line.startsWith("[FATAL]"))
                         .map(line ->
-                                line.substring(ERROR.length()).replace("-> [Help 1]", "").strip())
+                                line.substring(ERROR_PREFIX.length())
+                                        .replace("-> [Help 1]", "")
+                                        .strip())
                         .map(line ->
                                 line.endsWith("could not be resolved:")
                                         ? line.substring(0, line.length() - 1)

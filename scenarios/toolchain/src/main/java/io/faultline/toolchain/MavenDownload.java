@@ -28,12 +28,12 @@ record MavenDownload(String version, String sha256) {
             new MavenDownload(
                     "3.9.16", "5af3b743dd8b876b5c45da33b676251e5f1687712644abb4ee519ca56e1d89ce");
 
-    private static final String CENTRAL = "https://repo.maven.apache.org/maven2";
-    private static final String MIRROR = "MVNW_REPOURL";
+    private static final String CENTRAL_URL = "https://repo.maven.apache.org/maven2";
+    private static final String MIRROR_VARIABLE = "MVNW_REPOURL";
     private static final int TIMEOUT_MILLIS = 30_000;
-    private static final int MOST_BYTES = 32_000_000;
+    private static final int MAX_BYTES = 32_000_000;
 
-    CacheEntry entry() {
+    CacheEntry cacheEntry() {
         return CacheEntry.of("maven", sha256);
     }
 
@@ -42,10 +42,12 @@ record MavenDownload(String version, String sha256) {
     /// @throws IllegalArgumentException if it cannot be fetched
     MavenCommand command(BuildEnvironment environment) throws IOException {
         var home =
-                entry().get(directory -> unpack(fetch(environment), directory))
+                cacheEntry()
+                        .get(directory -> unpack(fetch(environment), directory))
                         .resolve("apache-maven-" + version);
         var words =
-                new ArrayList<>(List.of(BuildEnvironment.ownJava().resolve("bin/java").toString()));
+                new ArrayList<>(
+                        List.of(BuildEnvironment.ownJavaHome().resolve("bin/java").toString()));
         environment
                 .get("MAVEN_OPTS")
                 .map(String::strip)
@@ -63,7 +65,8 @@ record MavenDownload(String version, String sha256) {
     }
 
     private byte[] fetch(BuildEnvironment environment) {
-        var repository = environment.get(MIRROR).orElse(CENTRAL).replaceFirst("/+$", "");
+        var repository =
+                environment.get(MIRROR_VARIABLE).orElse(CENTRAL_URL).replaceFirst("/+$", "");
         var path =
                 "/org/apache/maven/apache-maven/%1$s/apache-maven-%1$s-bin.zip".formatted(version);
         byte[] zip;
@@ -72,7 +75,7 @@ record MavenDownload(String version, String sha256) {
             connection.setConnectTimeout(TIMEOUT_MILLIS);
             connection.setReadTimeout(TIMEOUT_MILLIS);
             environment
-                    .get(MIRROR)
+                    .get(MIRROR_VARIABLE)
                     .flatMap(_ -> environment.get("MVNW_USERNAME"))
                     .map(user -> user + ":" + environment.get("MVNW_PASSWORD").orElse(""))
                     .ifPresent(it ->
@@ -87,7 +90,7 @@ record MavenDownload(String version, String sha256) {
                 throw new IOException("status " + http.getResponseCode());
             }
             try (var in = connection.getInputStream()) {
-                zip = in.readNBytes(MOST_BYTES);
+                zip = in.readNBytes(MAX_BYTES);
             }
         } catch (IOException | IllegalArgumentException e) {
             throw failure(
@@ -105,7 +108,7 @@ record MavenDownload(String version, String sha256) {
     private IllegalArgumentException failure(String repository, String cause) {
         return new IllegalArgumentException(
                 "libraries are resolved by Maven, which is not installed, and Maven %s cannot be fetched from %s: %s; put mvn on the PATH, or set %s to a mirror of Maven Central"
-                        .formatted(version, repository, cause, MIRROR)
+                        .formatted(version, repository, cause, MIRROR_VARIABLE)
                         .replaceAll("//[^/@\\s]*@", "//"));
     }
 

@@ -23,9 +23,9 @@ final class MavenLayout {
     private final Path root;
     private final BuildEnvironment environment;
     private final Map<Path, Pom> documents = new HashMap<>(); // never iterated
-    private final List<Path> configuration;
+    private final List<Path> configurationFiles;
     private final List<String> arguments = new ArrayList<>();
-    private final List<Map.Entry<String, String>> definitions = new ArrayList<>();
+    private final List<Map.Entry<String, String>> propertyDefinitions = new ArrayList<>();
     private BuildLayout layout;
 
     private MavenLayout(
@@ -33,13 +33,13 @@ final class MavenLayout {
         this.root = root;
         this.environment = environment;
         this.layout = reported;
-        configuration =
-                ProjectBuild.upwardsFrom(root)
+        configurationFiles =
+                ProjectBuild.selfAndAncestors(root)
                         .flatMap(at ->
                                 Stream.of(".mvn/maven.config", ".mvn/jvm.config").map(at::resolve))
                         .toList();
         var variables = ARGUMENT_VARIABLES.stream().flatMap(it -> environment.get(it).stream());
-        Stream.concat(variables, BuildInputs.text(configuration).lines())
+        Stream.concat(variables, BuildInputs.concatenatedText(configurationFiles).lines())
                 .flatMap(line -> Stream.concat(Stream.of(line), Stream.of(line.split("\\s+"))))
                 .map(word -> word.replace("\"", "").replace("'", "").strip())
                 .forEach(arguments::add);
@@ -47,7 +47,7 @@ final class MavenLayout {
         for (var argument : arguments) {
             var parts = argument.replaceFirst("^-D", "").split("=", 2);
             if (parts.length == 2) {
-                definitions.add(Map.entry(parts[0], parts[1]));
+                propertyDefinitions.add(Map.entry(parts[0], parts[1]));
             }
         }
     }
@@ -59,15 +59,17 @@ final class MavenLayout {
     }
 
     private BuildLayout read() {
-        var settings = settings().filter(Files::isRegularFile).distinct().toList();
+        var settings = settingsFiles().filter(Files::isRegularFile).distinct().toList();
         add(Role.PROJECT, Pom.in(root).allModules().stream());
         add(Role.OUTPUT, layout.get(Role.PROJECT).stream().map(it -> it.resolve("target")));
-        add(Role.REPOSITORY, defined("maven.repo.local"));
-        add(Role.SCRIPT, Stream.concat(settings.stream(), configuration.stream()));
-        add(Role.SCRIPT, homes().map(home -> home.resolve(".mavenrc")));
+        add(Role.REPOSITORY, pathsOfProperty("maven.repo.local"));
+        add(Role.SCRIPT, Stream.concat(settings.stream(), configurationFiles.stream()));
+        add(Role.SCRIPT, homeDirectories().map(home -> home.resolve(".mavenrc")));
         add(Role.SCRIPT, Stream.of(Path.of("/etc/mavenrc")));
-        add(Role.INPUT, ProjectBuild.upwardsFrom(root).map(at -> at.resolve(".mvn")));
-        add(Role.TOOL, environment.installation("mvn").stream().map(it -> it.resolve("bin/mvn")));
+        add(Role.INPUT, ProjectBuild.selfAndAncestors(root).map(at -> at.resolve(".mvn")));
+        add(
+                Role.TOOL,
+                environment.installationDirectory("mvn").stream().map(it -> it.resolve("bin/mvn")));
         for (var module : layout.get(Role.PROJECT)) {
             readModule(module, settings);
         }
@@ -78,22 +80,22 @@ final class MavenLayout {
         layout = layout.with(role, paths);
     }
 
-    private Stream<Path> homes() {
-        return Stream.concat(environment.homes(), defined("user.home"));
+    private Stream<Path> homeDirectories() {
+        return Stream.concat(environment.homeDirectories(), pathsOfProperty("user.home"));
     }
 
-    private Stream<Path> defined(String property) {
-        return definitions.stream()
+    private Stream<Path> pathsOfProperty(String property) {
+        return propertyDefinitions.stream()
                 .filter(it -> it.getKey().equals(property))
                 .flatMap(it -> NamedPaths.resolve(root, it.getValue()).stream());
     }
 
     /// The settings, toolchains and extensions of the user, the installation and the arguments.
-    private Stream<Path> settings() {
+    private Stream<Path> settingsFiles() {
         var directories =
                 Stream.of(
-                                homes().map(home -> home.resolve(".m2")),
-                                environment.installation("mvn").stream()
+                                homeDirectories().map(home -> home.resolve(".m2")),
+                                environment.installationDirectory("mvn").stream()
                                         .map(it -> it.resolve("conf")),
                                 Stream.of(root.resolve(".mvn")))
                         .flatMap(all -> all);
@@ -102,7 +104,9 @@ final class MavenLayout {
                         .map(word -> word.substring(word.indexOf('=') + 1))
                         .flatMap(word -> Stream.of(word, word.replaceFirst("^-g?[st]", "")))
                         .filter(word -> word.endsWith(".xml"))
-                        .flatMap(new MavenProperties(root, root, environment, definitions)::expand)
+                        .flatMap(
+                                new MavenProperties(root, root, environment, propertyDefinitions)
+                                        ::expand)
                         .flatMap(word -> NamedPaths.resolve(root, word).stream());
         return Stream.concat(
                 directories.flatMap(at ->
@@ -124,27 +128,28 @@ final class MavenLayout {
         }
         files.addAll(settings);
         var all = files.stream().map(this::document).toList();
-        var known = new ArrayList<>(definitions);
+        var known = new ArrayList<>(propertyDefinitions);
         all.forEach(document -> known.addAll(document.properties()));
         var properties = new MavenProperties(module, root, environment, known);
         add(
                 Role.ARTIFACT,
                 all.stream()
-                        .flatMap(Pom::imports)
+                        .flatMap(Pom::importedBoms)
                         .flatMap(properties::expand)
-                        .flatMap(this::inRepositories));
+                        .flatMap(this::repositoryPaths));
         // An absolute output is set aside only after Maven has reported that it uses it.
         add(
                 Role.OUTPUT,
                 all.stream()
-                        .flatMap(document -> document.outputs().stream())
+                        .flatMap(document -> document.outputDirectories().stream())
                         .flatMap(properties::expandExactly)
                         .filter(output -> !output.startsWith("/"))
                         .flatMap(output -> NamedPaths.resolve(module, output).stream()));
         var values =
                 Stream.concat(
                         all.stream().flatMap(Pom::values),
-                        definitions.stream().map(it -> new Pom.Value(it.getValue(), false)));
+                        propertyDefinitions.stream()
+                                .map(it -> new Pom.Value(it.getValue(), false)));
         add(
                 Role.INPUT,
                 values.distinct()
@@ -165,11 +170,11 @@ final class MavenLayout {
         var local = pom.parentFile();
         add(Role.SCRIPT, local.stream());
         return local.filter(file -> document(file).isParentOf(pom))
-                .or(() -> pom.parent().stream().flatMap(this::inRepositories).findFirst());
+                .or(() -> pom.parent().stream().flatMap(this::repositoryPaths).findFirst());
     }
 
     /// @param coordinates `group:artifact:version`
-    private Stream<Path> inRepositories(String coordinates) {
+    private Stream<Path> repositoryPaths(String coordinates) {
         var parts = coordinates.split(":", -1);
         var file =
                 "%s/%2$s/%3$s/%2$s-%3$s.pom"

@@ -17,7 +17,7 @@ record MavenProperties(
         BuildEnvironment environment,
         List<Map.Entry<String, String>> definitions) {
 
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^${}]*)}");
+    private static final Pattern PROPERTY_REFERENCE = Pattern.compile("\\$\\{([^${}]*)}");
 
     /// Ends the expansion of a property that refers to itself.
     private static final int MAX_STEPS = 12;
@@ -36,7 +36,7 @@ record MavenProperties(
     }
 
     private Stream<String> expand(String text, int steps, boolean mayGuess) {
-        var reference = REFERENCE.matcher(text);
+        var reference = PROPERTY_REFERENCE.matcher(text);
         if (!reference.find()) {
             return Stream.of(text);
         }
@@ -65,7 +65,7 @@ record MavenProperties(
         return switch (name) {
             case "basedir", "project.basedir", "pom.basedir", "project.baseUri" -> List.of(".");
             case "project.parent.basedir" -> List.of("..");
-            case "user.home" -> environment.homes().map(Path::toString).toList();
+            case "user.home" -> environment.homeDirectories().map(Path::toString).toList();
             case "maven.multiModuleProjectDirectory", "session.executionRootDirectory" -> top;
             default -> mayBeRoot ? top : List.of();
         };

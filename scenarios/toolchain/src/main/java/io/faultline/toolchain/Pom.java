@@ -38,7 +38,7 @@ final class Pom {
     static final String NAME = "pom.xml";
 
     /// Elements that never name an input of compilation.
-    private static final Set<String> WITHOUT_INPUTS =
+    private static final Set<String> ELEMENTS_WITHOUT_INPUTS =
             Set.of(
                     ("groupId artifactId version id name description url goal phase scope modules"
                                     + " subprojects parent developers contributors licenses scm"
@@ -72,7 +72,7 @@ final class Pom {
     private final Path directory;
     private final Optional<Document> document;
     private final XPath xpath = XPathFactory.newDefaultInstance().newXPath();
-    private final Map<String, List<Node>> matches = new HashMap<>(); // never iterated
+    private final Map<String, List<Node>> xpathCache = new HashMap<>(); // never iterated
 
     Pom(Path file) {
         this.directory = file.getParent();
@@ -145,14 +145,14 @@ final class Pom {
     }
 
     /// The imported BOMs, each as `group:artifact:version`.
-    Stream<String> imports() {
+    Stream<String> importedBoms() {
         return nodes("//dependencyManagement/dependencies/dependency[scope='import']").stream()
                 .map(Pom::coordinates);
     }
 
     private static String coordinates(Node element) {
         return Stream.of("groupId", "artifactId", "version")
-                .map(name -> child(element, name))
+                .map(name -> childText(element, name))
                 .collect(Collectors.joining(":"));
     }
 
@@ -167,7 +167,7 @@ final class Pom {
     }
 
     /// The build directories and class directories of all profiles.
-    List<String> outputs() {
+    List<String> outputDirectories() {
         return texts("(/project | //profile)/build/*[self::directory or self::outputDirectory]");
     }
 
@@ -177,8 +177,8 @@ final class Pom {
     }
 
     private static Stream<Value> values(Node element) {
-        if (WITHOUT_INPUTS.contains(element.getNodeName())
-                || PLUGINS_WITHOUT_INPUTS.contains(child(element, "artifactId"))) {
+        if (ELEMENTS_WITHOUT_INPUTS.contains(element.getNodeName())
+                || PLUGINS_WITHOUT_INPUTS.contains(childText(element, "artifactId"))) {
             return Stream.empty();
         }
         var attributes = element.getAttributes();
@@ -192,7 +192,7 @@ final class Pom {
                     (parent.getNodeName() + " " + element.getNodeName()).toLowerCase(Locale.ROOT);
             found.add(new Value(text(element), SOURCE_WORDS.stream().anyMatch(names::contains)));
             if (parent.getNodeName().equals("includes")) {
-                var base = child(parent.getParentNode(), "directory");
+                var base = childText(parent.getParentNode(), "directory");
                 found.add(new Value((base.isEmpty() ? "." : base) + "/" + text(element), false));
             }
         }
@@ -205,7 +205,7 @@ final class Pom {
     }
 
     /// The text of a child element; empty if there is none.
-    private static String child(Node element, String name) {
+    private static String childText(Node element, String name) {
         return children(element)
                 .filter(it -> it.getNodeName().equals(name))
                 .map(Pom::text)
@@ -273,7 +273,9 @@ final class Pom {
     }
 
     private List<Node> nodes(String expression) {
-        return document.isEmpty() ? List.of() : matches.computeIfAbsent(expression, this::evaluate);
+        return document.isEmpty()
+                ? List.of()
+                : xpathCache.computeIfAbsent(expression, this::evaluate);
     }
 
     private List<Node> evaluate(String expression) {

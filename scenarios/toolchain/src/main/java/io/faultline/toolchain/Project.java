@@ -19,11 +19,11 @@ public record Project(
                                 + " JDK in JAVA_HOME or on the PATH")
                 Optional<Integer> jdk) {
 
-    private static final int OLDEST_JDK = 8;
+    private static final int MIN_JDK_VERSION = 8;
 
     public Project {
         arguments = arguments.map(List::copyOf);
-        if (jdk.filter(version -> version < OLDEST_JDK).isPresent()) {
+        if (jdk.filter(version -> version < MIN_JDK_VERSION).isPresent()) {
             throw new IllegalArgumentException(
                     "jdk must be a major version of Java, such as 17 or 21; got " + jdk.get());
         }
@@ -35,7 +35,7 @@ public record Project(
     }
 
     /// Whether a directory has a Maven or Gradle build file.
-    public static boolean isIn(Path directory) {
+    public static boolean hasBuildFile(Path directory) {
         return ProjectBuild.isProject(directory);
     }
 }

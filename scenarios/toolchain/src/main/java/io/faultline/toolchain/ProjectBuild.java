@@ -24,8 +24,8 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     ///
     /// @param modules those in the project's directory and below it, with the main class that the
     ///   build file declares, if any
-    /// @param reported what the tool read and wrote, with the paths of the original project
-    record Compiled(List<ProjectModule> modules, BuildLayout reported) {}
+    /// @param reportedLayout what the tool read and wrote, with the paths of the original project
+    record Compiled(List<ProjectModule> modules, BuildLayout reportedLayout) {}
 
     final Path directory;
 
@@ -75,16 +75,16 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
     ///
     /// @param reported the layout that an earlier build reported; empty before the first build
     final BuildLayout layout(BuildLayout reported) {
-        return declared(reported)
-                .with(Role.TOOL, Stream.of(environment.jdkRelease()))
-                .with(Role.INPUT, upwardsFrom(root()).map(at -> at.resolve("lombok.config")));
+        return withDeclaredPaths(reported)
+                .with(Role.TOOL, Stream.of(environment.jdkReleaseFile()))
+                .with(Role.INPUT, selfAndAncestors(root()).map(at -> at.resolve("lombok.config")));
     }
 
     /// Adds what the build files and the tool's settings declare.
-    abstract BuildLayout declared(BuildLayout reported);
+    abstract BuildLayout withDeclaredPaths(BuildLayout reported);
 
     /// The tool to run if the project has no wrapper.
-    abstract Optional<List<String>> installed();
+    abstract Optional<List<String>> installedCommand();
 
     /// Runs the tool.
     ///
@@ -99,16 +99,20 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
 
     /// Runs the project's wrapper, or the installed tool if there is no wrapper.
     void run(ProjectCopy copy, Path in, List<String> tasks, Path log) throws IOException {
-        var line = new ArrayList<>(launcher(copy));
+        var line = new ArrayList<>(launchCommand(copy));
         line.addAll(tasks);
         line.addAll(arguments);
-        var process = start(environment.process(line, copy.of(in)).redirectOutput(log.toFile()));
+        var process =
+                start(
+                        environment
+                                .processBuilder(line, copy.copiedPath(in))
+                                .redirectOutput(log.toFile()));
         process.getOutputStream().close();
         int code = process.onExit().join().exitValue();
         if (code != 0) {
             var output =
                     new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
-                            .replace(copy.top().toString(), "")
+                            .replace(copy.rootDirectory().toString(), "")
                             .lines()
                             .map(String::strip)
                             .filter(it -> !it.isEmpty())
@@ -128,29 +132,29 @@ abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw cannotStart(e);
+            throw startFailure(e);
         }
     }
 
-    private IllegalArgumentException cannotStart(IOException cause) {
+    private IllegalArgumentException startFailure(IOException cause) {
         return new IllegalArgumentException(
                 "%s cannot be started to build %s; put %s on the PATH, add the wrapper %sw to the project, or use classPath"
                         .formatted(name, directory, command, command),
                 cause);
     }
 
-    private List<String> launcher(ProjectCopy copy) {
-        return upwardsFrom(directory)
+    private List<String> launchCommand(ProjectCopy copy) {
+        return selfAndAncestors(directory)
                 .takeWhile(at -> at.startsWith(root()))
-                .map(at -> copy.of(at.resolve(command + "w")))
+                .map(at -> copy.copiedPath(at.resolve(command + "w")))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .map(BuildEnvironment::script)
-                .or(this::installed)
-                .orElseThrow(() -> cannotStart(null));
+                .map(BuildEnvironment::wrapperCommand)
+                .or(this::installedCommand)
+                .orElseThrow(() -> startFailure(null));
     }
 
-    static Stream<Path> upwardsFrom(Path directory) {
+    static Stream<Path> selfAndAncestors(Path directory) {
         return Stream.iterate(directory, at -> at != null, Path::getParent);
     }
 }

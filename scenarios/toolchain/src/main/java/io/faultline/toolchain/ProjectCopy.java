@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /// The copy mirrors the file system from the root, so that relative paths out of the project still
 /// work: the inputs are copies, and everything beside and above them is a symbolic link.
 ///
-/// @param top the directory that stands for the root of the file system
-record ProjectCopy(Path top) implements AutoCloseable {
+/// @param rootDirectory the directory that stands for the root of the file system
+record ProjectCopy(Path rootDirectory) implements AutoCloseable {
 
     /// @param top is replaced, if an interrupted build left it behind
     static ProjectCopy create(Path top, BuildLayout layout, BuildInputs inputs) throws IOException {
@@ -36,22 +36,22 @@ record ProjectCopy(Path top) implements AutoCloseable {
     }
 
     private void fill(BuildLayout layout, BuildInputs inputs) throws IOException {
-        var outputs = Set.copyOf(layout.dedicated(Role.OUTPUT));
+        var outputs = Set.copyOf(layout.dedicatedDirectories(Role.OUTPUT));
         var directories = new TreeSet<Path>();
         Stream.of(inputs.directories().stream(), layout.get(Role.PROJECT).stream())
                 .flatMap(all -> all)
                 .filter(path -> !isInstalledPackage(path))
-                .flatMap(ProjectBuild::upwardsFrom)
+                .flatMap(ProjectBuild::selfAndAncestors)
                 .forEach(directories::add);
         Stream.concat(inputs.files().stream(), outputs.stream())
                 .filter(path -> !isInstalledPackage(path))
                 .filter(path -> !BuildLayout.isWithin(path.getParent(), outputs))
-                .flatMap(path -> ProjectBuild.upwardsFrom(path.getParent()))
+                .flatMap(path -> ProjectBuild.selfAndAncestors(path.getParent()))
                 .forEach(directories::add);
         var omitted = new HashSet<>(outputs);
         omitted.addAll(directories);
         for (var directory : directories) {
-            Files.createDirectories(of(directory));
+            Files.createDirectories(copiedPath(directory));
             try {
                 for (var entry : Directories.entries(directory)) {
                     if (!omitted.contains(entry)) {
@@ -66,17 +66,17 @@ record ProjectCopy(Path top) implements AutoCloseable {
 
     /// Node's packages are too many to copy, and find each other by their real paths.
     private static boolean isInstalledPackage(Path path) {
-        return ProjectBuild.upwardsFrom(path).anyMatch(it -> it.endsWith("node_modules"));
+        return ProjectBuild.selfAndAncestors(path).anyMatch(it -> it.endsWith("node_modules"));
     }
 
     private void add(Path entry, boolean isInput) throws IOException {
         try {
             if (isInput
                     && !Files.isSymbolicLink(entry)
-                    && Files.size(entry) <= FileFingerprint.LARGE) {
-                Files.copy(entry, of(entry), StandardCopyOption.COPY_ATTRIBUTES);
+                    && Files.size(entry) <= FileFingerprint.MAX_READ_BYTES) {
+                Files.copy(entry, copiedPath(entry), StandardCopyOption.COPY_ATTRIBUTES);
             } else {
-                Files.createSymbolicLink(of(entry), entry);
+                Files.createSymbolicLink(copiedPath(entry), entry);
             }
         } catch (NoSuchFileException _) {
             // It was just deleted. The check after the build notices that.
@@ -84,28 +84,32 @@ record ProjectCopy(Path top) implements AutoCloseable {
     }
 
     /// Maps an original path to its location in the copy.
-    Path of(Path original) {
-        return top.resolve(original.getRoot().relativize(original));
+    Path copiedPath(Path original) {
+        return rootDirectory.resolve(original.getRoot().relativize(original));
     }
 
     boolean contains(Path path) {
-        return path.startsWith(top);
+        return path.startsWith(rootDirectory);
     }
 
     /// Maps a path in the copy back to the original; any other path is unchanged.
-    Path original(Path path) {
-        return contains(path) ? top.getRoot().resolve(top.relativize(path)) : path;
+    Path originalPath(Path path) {
+        return contains(path)
+                ? rootDirectory.getRoot().resolve(rootDirectory.relativize(path))
+                : path;
     }
 
     /// A layout with more output directories, as the build of this copy reported them.
     BuildLayout withOutputs(BuildLayout layout, Stream<Path> reported) {
         var outputs = reported.toList();
-        return layout.with(Role.OUTPUT, outputs.stream().filter(this::contains).map(this::original))
+        return layout.with(
+                        Role.OUTPUT,
+                        outputs.stream().filter(this::contains).map(this::originalPath))
                 .with(Role.SHARED_OUTPUT, outputs.stream().filter(it -> !contains(it)));
     }
 
     @Override
     public void close() throws IOException {
-        CacheEntry.delete(top);
+        CacheEntry.delete(rootDirectory);
     }
 }

@@ -31,14 +31,15 @@ public record ProjectModule(
     public String classPath() {
         return launcher.map(Path::toString)
                 .orElseGet(() ->
-                        joined(Stream.concat(outputs.stream(), dependencies.stream()).toList()));
+                        joinClassPath(
+                                Stream.concat(outputs.stream(), dependencies.stream()).toList()));
     }
 
-    static String joined(List<Path> places) {
+    static String joinClassPath(List<Path> places) {
         return places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    static List<Path> split(String classPath) {
+    static List<Path> splitClassPath(String classPath) {
         return Stream.of(classPath.strip().split(File.pathSeparator))
                 .filter(place -> !place.isEmpty())
                 .map(Path::of)

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// cached by the inputs of the build, so all seeds, workers and later commands share one build.
 public final class ProjectModules {
     /// The latest build of each project that this JVM has checked. The keys have real paths.
-    private static final Map<Project, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
+    private static final Map<Project, BuildSnapshot> CHECKED_BUILDS = new ConcurrentHashMap<>();
 
     private final Project project;
 
@@ -26,8 +26,8 @@ public final class ProjectModules {
     /// @throws IllegalArgumentException if the build fails, or there is no such module
     public ProjectModule module() {
         var real = realDirectory();
-        var known = CHECKED.get(project.in(real));
-        return known != null && known.exists()
+        var known = CHECKED_BUILDS.get(project.in(real));
+        return known != null && known.classPathsExist()
                 ? choose(real, known.modules())
                 : module(BuildEnvironment.current(), _ -> {});
     }
@@ -52,11 +52,12 @@ public final class ProjectModules {
                                 given.withJdk(new BuildJdks(given, progress).require(version)))
                         .orElse(given);
         boolean isForced =
-                BuildCache.isForced(environment) && !CHECKED.containsKey(project.in(real));
+                BuildCache.isRebuildForced(environment)
+                        && !CHECKED_BUILDS.containsKey(project.in(real));
         try {
             var build = ProjectBuild.of(real, project.arguments().orElse(List.of()), environment);
-            var snapshot = new BuildCache(build, progress).current(isForced);
-            CHECKED.put(project.in(real), snapshot);
+            var snapshot = new BuildCache(build, progress).currentSnapshot(isForced);
+            CHECKED_BUILDS.put(project.in(real), snapshot);
             return snapshot.modules();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -64,7 +65,7 @@ public final class ProjectModules {
     }
 
     private Path realDirectory() {
-        if (!Project.isIn(Path.of(project.directory()))) {
+        if (!Project.hasBuildFile(Path.of(project.directory()))) {
             throw new IllegalArgumentException(
                     "project must be a directory with a pom.xml, build.gradle or build.gradle.kts;"
                             + " got "

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /// stale build output as well as the user's files.
 final class SharedOutputs implements AutoCloseable {
 
-    private static final String SUFFIX = ".before-faultline";
+    private static final String BACKUP_SUFFIX = ".before-faultline";
 
-    private final List<Path> moved = new ArrayList<>();
+    private final List<Path> movedDirectories = new ArrayList<>();
 
     private SharedOutputs() {}
 
@@ -26,13 +26,13 @@ final class SharedOutputs implements AutoCloseable {
             throws IOException {
         var needed =
                 Stream.concat(
-                                environment.homes(),
+                                environment.homeDirectories(),
                                 Stream.of(
                                         UserCache.folder(),
                                         Path.of(System.getProperty("java.io.tmpdir"))))
                         .toList();
         var outputs = new SharedOutputs();
-        for (var output : layout.dedicated(Role.SHARED_OUTPUT)) {
+        for (var output : layout.dedicatedDirectories(Role.SHARED_OUTPUT)) {
             if (needed.stream().noneMatch(it -> it.startsWith(output))) {
                 outputs.move(output);
             }
@@ -41,16 +41,16 @@ final class SharedOutputs implements AutoCloseable {
     }
 
     private void move(Path output) throws IOException {
-        if (Files.exists(aside(output), LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.exists(backupPath(output), LinkOption.NOFOLLOW_LINKS)) {
             close();
             throw new IllegalArgumentException(
                     "an interrupted build left your directory %s as %s; move it back, or delete it"
-                            .formatted(output, aside(output)));
+                            .formatted(output, backupPath(output)));
         }
         try {
             if (Files.exists(output)) {
-                Files.move(output, aside(output));
-                moved.add(output);
+                Files.move(output, backupPath(output));
+                movedDirectories.add(output);
             }
         } catch (IOException e) {
             close();
@@ -61,17 +61,17 @@ final class SharedOutputs implements AutoCloseable {
         }
     }
 
-    private static Path aside(Path output) {
-        return output.resolveSibling(output.getFileName() + SUFFIX);
+    private static Path backupPath(Path output) {
+        return output.resolveSibling(output.getFileName() + BACKUP_SUFFIX);
     }
 
     /// Deletes the build's output and restores the original directories.
     @Override
     public void close() throws IOException {
-        while (!moved.isEmpty()) {
-            var output = moved.removeLast();
+        while (!movedDirectories.isEmpty()) {
+            var output = movedDirectories.removeLast();
             CacheEntry.delete(output);
-            Files.move(aside(output), output);
+            Files.move(backupPath(output), output);
         }
     }
 }

@@ -33,8 +33,8 @@ public record SourceFile(Path file, List<Path> dependencies) {
     private static final Pattern PACKAGE =
             Pattern.compile("^\\s*package\\s+([\\w.]+)\\s*;", Pattern.MULTILINE);
 
-    private static final String CLASS = ".class";
-    private static final String CLASSES = "classes";
+    private static final String CLASS_SUFFIX = ".class";
+    private static final String CLASSES_DIRECTORY = "classes";
 
     /// The result of compilation.
     ///
@@ -47,16 +47,18 @@ public record SourceFile(Path file, List<Path> dependencies) {
     /// @throws IllegalArgumentException if compilation fails
     public Compiled compile() {
         try {
-            var root = root();
+            var root = sourceRoot();
             var sources = sources(root);
             var places =
-                    Stream.concat(Stream.of(BundledClasses.clients()), dependencies.stream())
+                    Stream.concat(
+                                    Stream.of(BundledClasses.clientClassPath()),
+                                    dependencies.stream())
                             .toList();
             var key = new StringBuilder(file + "\n" + places + "\n" + Runtime.version());
             for (var source : sources) {
                 key.append('\n').append(source).append('\n').append(Files.readString(source));
             }
-            for (var needed : classes(places)) {
+            for (var needed : dependencyFiles(places)) {
                 key.append('\n').append(Files.getLastModifiedTime(needed));
             }
             var classes =
@@ -65,8 +67,8 @@ public record SourceFile(Path file, List<Path> dependencies) {
                                     compile(
                                             root,
                                             places,
-                                            Files.createDirectory(to.resolve(CLASSES))))
-                            .resolve(CLASSES);
+                                            Files.createDirectory(to.resolve(CLASSES_DIRECTORY))))
+                            .resolve(CLASSES_DIRECTORY);
             return new Compiled(main(classes), classes);
         } catch (IOException e) {
             throw new IllegalArgumentException("'" + file + "' cannot be read: " + e.getMessage());
@@ -74,7 +76,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
     }
 
     /// The source files that the compiler used.
-    public List<Path> used() {
+    public List<Path> usedSources() {
         var classes = compile().classes();
         try {
             var names = new HashSet<String>(); // looked up, never iterated
@@ -84,7 +86,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
                         .findAttribute(Attributes.sourceFile())
                         .ifPresent(source -> names.add(source.sourceFile().stringValue()));
             }
-            return sources(root()).stream()
+            return sources(sourceRoot()).stream()
                     .filter(source -> names.contains(source.getFileName().toString()))
                     .toList();
         } catch (IOException e) {
@@ -93,7 +95,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
     }
 
     /// The source root, derived from the file's package declaration.
-    private Path root() throws IOException {
+    private Path sourceRoot() throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("there is no file '" + file + "'");
         }
@@ -117,7 +119,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
     }
 
     /// The jars and class files of the dependencies; rebuilding one invalidates the cached classes.
-    private static List<Path> classes(List<Path> places) {
+    private static List<Path> dependencyFiles(List<Path> places) {
         return places.stream()
                 .flatMap(it ->
                         Files.isDirectory(it) ? Directories.files(it).stream() : Stream.of(it))
@@ -137,7 +139,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
                             "-d",
                             to.toString(),
                             "-cp",
-                            ProjectModule.joined(places),
+                            ProjectModule.joinClassPath(places),
                             "-sourcepath",
                             root.toString(),
                             "-proc:none",
@@ -149,7 +151,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
                         said.getDiagnostics().stream()
                                 .filter(it -> it.getKind() == Diagnostic.Kind.ERROR)
                                 .findFirst()
-                                .map(SourceFile::sentence)
+                                .map(SourceFile::formatDiagnostic)
                                 .orElse("'" + file + "' cannot be compiled"));
             }
         } catch (IOException e) {
@@ -157,7 +159,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
         }
     }
 
-    private static String sentence(Diagnostic<? extends JavaFileObject> mistake) {
+    private static String formatDiagnostic(Diagnostic<? extends JavaFileObject> mistake) {
         var message = mistake.getMessage(Locale.ENGLISH).lines().map(String::strip).toList();
         return mistake.getSource() == null
                 ? String.join("; ", message)
@@ -171,12 +173,12 @@ public record SourceFile(Path file, List<Path> dependencies) {
 
     /// The fully qualified name of the class that is named after the file.
     private String main(Path classes) throws IOException {
-        var name = file.getFileName().toString().replace(SUFFIX, CLASS);
+        var name = file.getFileName().toString().replace(SUFFIX, CLASS_SUFFIX);
         try (var all = Files.walk(classes)) {
             return all.filter(it -> it.endsWith(name))
                     .findFirst()
                     .map(it -> classes.relativize(it).toString())
-                    .map(it -> it.substring(0, it.length() - CLASS.length()))
+                    .map(it -> it.substring(0, it.length() - CLASS_SUFFIX.length()))
                     .map(it -> it.replace(File.separatorChar, '.'))
                     .orElseThrow(() ->
                             new IllegalArgumentException(

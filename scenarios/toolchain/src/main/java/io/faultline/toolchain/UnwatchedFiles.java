@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 /// data, Faultline's scenarios and results, notes and editor backups. Every other file counts as an
 /// input of the build, because a plugin can read anything.
 ///
-/// @param scripts the text of all build files
-public record UnwatchedFiles(String scripts) {
+/// @param buildFileText the text of all build files
+public record UnwatchedFiles(String buildFileText) {
 
     /// Directories of other tools, which can also be among the sources.
-    private static final Set<String> OF_TOOLS =
+    private static final Set<String> TOOL_DIRECTORIES =
             Set.of(".git", ".hg", ".svn", ".idea", ".gradle", "node_modules");
 
     /// A directory with all files of one of these lists holds the results of a Faultline command.
-    private static final List<List<String>> RESULTS =
+    private static final List<List<String>> RESULT_FILE_SETS =
             List.of(
                     List.of("scenario.resolved.yaml"),
                     List.of("plan.ndjson", "runs.ndjson"),
@@ -33,17 +33,18 @@ public record UnwatchedFiles(String scripts) {
                     List.of("explain.json", "explain.txt", "explain.html"));
 
     /// Notes and redirected output, if they are beside a build file.
-    private static final List<String> NOTES = List.of(".md", ".txt", ".out", ".err", "junit.xml");
+    private static final List<String> NOTE_SUFFIXES =
+            List.of(".md", ".txt", ".out", ".err", "junit.xml");
 
     /// The temporary files of editors and file managers.
-    private static final List<String> TEMPORARY = List.of(".swp", "~", ".DS_Store");
+    private static final List<String> TEMPORARY_SUFFIXES = List.of(".swp", "~", ".DS_Store");
 
-    private static final FileMemo<Path, Boolean> SCENARIOS = new FileMemo<>();
+    private static final FileMemo<Path, Boolean> IS_SCENARIO_CACHE = new FileMemo<>();
 
     /// @param isSource whether it is below `src`, or below a directory that the build names
-    static boolean hasDirectory(Path directory, boolean isSource) {
+    static boolean ignoresDirectory(Path directory, boolean isSource) {
         var name = directory.getFileName().toString();
-        if (OF_TOOLS.contains(name)) {
+        if (TOOL_DIRECTORIES.contains(name)) {
             return true;
         }
         if (ProjectBuild.isProject(directory) && !name.startsWith(".")) {
@@ -53,39 +54,40 @@ public record UnwatchedFiles(String scripts) {
                 || !isSource
                         && (name.startsWith(".") && !name.equals(".mvn")
                                 || name.equals("out")
-                                || BuildTool.isOutput(directory));
+                                || BuildTool.isOutputDirectory(directory));
     }
 
     public static boolean hasResults(Path directory) {
-        return RESULTS.stream()
+        return RESULT_FILE_SETS.stream()
                 .anyMatch(files -> files.stream().map(directory::resolve).allMatch(Files::exists));
     }
 
     /// @param isSource whether it is below `src`, or below a directory that the build names
-    boolean hasFile(Path file, boolean isSource) {
+    boolean ignoresFile(Path file, boolean isSource) {
         var name = file.getFileName().toString();
         boolean isNote =
                 name.endsWith(".log")
-                        || NOTES.stream().anyMatch(name::endsWith)
+                        || NOTE_SUFFIXES.stream().anyMatch(name::endsWith)
                                 && ProjectBuild.isProject(file.getParent());
         return isScenario(file)
-                || TEMPORARY.stream().anyMatch(name::endsWith)
-                || isNote && !isSource && !isNamed(name);
+                || TEMPORARY_SUFFIXES.stream().anyMatch(name::endsWith)
+                || isNote && !isSource && !isNamedInBuildFiles(name);
     }
 
-    private boolean isNamed(String name) {
-        return scripts.contains(name)
-                || scripts.contains("*" + name.substring(name.lastIndexOf('.')));
+    private boolean isNamedInBuildFiles(String name) {
+        return buildFileText.contains(name)
+                || buildFileText.contains("*" + name.substring(name.lastIndexOf('.')));
     }
 
     public static boolean isScenario(Path file) {
         return Stream.of(".yaml", ".yml", ".json").anyMatch(file.toString()::endsWith)
-                && SCENARIOS.get(file, List.of(file), () -> declaresScenario(file));
+                && IS_SCENARIO_CACHE.get(file, List.of(file), () -> declaresScenario(file));
     }
 
     private static boolean declaresScenario(Path file) {
         try {
-            var text = Files.size(file) > FileFingerprint.LARGE ? "" : Files.readString(file);
+            var text =
+                    Files.size(file) > FileFingerprint.MAX_READ_BYTES ? "" : Files.readString(file);
             return text.contains("faultline/")
                     && new Load(LoadSettings.builder().setAllowDuplicateKeys(true).build())
                                     .loadFromString(text)

@@ -19,7 +19,7 @@ import java.util.Set;
 /// other user may be able to write to it.
 public final class UserCache {
 
-    private static final Set<PosixFilePermission> PRIVATE =
+    private static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS =
             PosixFilePermissions.fromString("rwx------");
 
     private static Path folder;
@@ -40,15 +40,16 @@ public final class UserCache {
     /// The first writable directory among: the XDG cache, the cache in `$HOME`, the cache in the
     /// account's home, and a private temporary directory.
     static Path choose(Map<String, String> environment, String accountHome, Path temporary) {
-        return writable(environment.getOrDefault("XDG_CACHE_HOME", ""), "faultline")
-                .or(() -> writable(environment.getOrDefault("HOME", ""), ".cache/faultline"))
-                .or(() -> writable(accountHome, ".cache/faultline"))
-                .orElseGet(() -> privateIn(temporary));
+        return writableDirectory(environment.getOrDefault("XDG_CACHE_HOME", ""), "faultline")
+                .or(() ->
+                        writableDirectory(environment.getOrDefault("HOME", ""), ".cache/faultline"))
+                .or(() -> writableDirectory(accountHome, ".cache/faultline"))
+                .orElseGet(() -> privateDirectoryIn(temporary));
     }
 
     /// Ignores a relative base: the XDG specification requires this, and the JDK reports an unknown
     /// home as `?`.
-    private static Optional<Path> writable(String base, String name) {
+    private static Optional<Path> writableDirectory(String base, String name) {
         try {
             return Path.of(base).isAbsolute()
                     ? Optional.of(Files.createDirectories(Path.of(base, name)))
@@ -61,7 +62,7 @@ public final class UserCache {
 
     /// Another user can claim a name in the temporary directory first. In that case this process
     /// uses a new directory.
-    private static Path privateIn(Path temporary) {
+    private static Path privateDirectoryIn(Path temporary) {
         try {
             if (FileSystems.getDefault().supportedFileAttributeViews().contains("unix")) {
                 var uid = uid(temporary);
@@ -92,13 +93,14 @@ public final class UserCache {
 
     private static boolean isPrivate(Path directory, Object uid) throws IOException {
         try {
-            Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(PRIVATE));
+            Files.createDirectory(
+                    directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY_PERMISSIONS));
             return true;
         } catch (FileAlreadyExistsException _) {
             var found = Files.readAttributes(directory, "unix:*", LinkOption.NOFOLLOW_LINKS);
             return found.get("isDirectory").equals(true)
                     && found.get("uid").equals(uid)
-                    && found.get("permissions").equals(PRIVATE);
+                    && found.get("permissions").equals(OWNER_ONLY_PERMISSIONS);
         }
     }
 }

@@ -38,14 +38,14 @@ class BuildCacheTest {
         project = new ProjectFiles(temporary);
         project.write("pom.xml", ProjectFiles.pom(""));
         project.write(RESOURCE, "safe");
-        afterCopying("");
+        runAfterCopying("");
     }
 
-    private void afterCopying(String command) throws IOException {
+    private void runAfterCopying(String command) throws IOException {
         project.write("mvnw", WRAPPER.formatted("$PWD/target", command));
     }
 
-    private void buildsOverALeftover(String output) throws IOException {
+    private void assertBuildIgnoresLeftover(String output) throws IOException {
         project.write("mvnw", WRAPPER.formatted("$(realpath -ms %s)".formatted(output), ""));
         project.write(output + "/classes/leftover", "mine");
         assertThat(project.resource("leftover")).isNull();
@@ -59,16 +59,17 @@ class BuildCacheTest {
         project.write(
                 "pom.xml",
                 ProjectFiles.pom("<build><directory>" + output + "</directory></build>"));
-        buildsOverALeftover(output);
-        assertThat(project.builds).hasSize(1);
+        assertBuildIgnoresLeftover(output);
+        assertThat(project.buildMessages).hasSize(1);
         assertThat(Directories.files(project.path(output))).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"../built", "/absolute"})
     void anOutputThatOnlyTheToolKnowsCausesASecondBuild(String name) throws IOException {
-        buildsOverALeftover(name.startsWith("/") ? project.path(".." + name).toString() : name);
-        assertThat(project.builds).hasSize(2);
+        assertBuildIgnoresLeftover(
+                name.startsWith("/") ? project.path(".." + name).toString() : name);
+        assertThat(project.buildMessages).hasSize(2);
     }
 
     @Test
@@ -78,23 +79,23 @@ class BuildCacheTest {
         project.write(RESOURCE + "2", "safe");
         assertThat(project.resource("mode")).isNull();
         assertThat(project.resource("mode2")).isEqualTo("safe");
-        assertThat(project.builds).hasSize(2);
+        assertThat(project.buildMessages).hasSize(2);
     }
 
     @Test
     void aBuildThatWritesAmongItsSourcesChangesNothingAndRunsOnce() throws IOException {
-        afterCopying("echo $$ >src/main/resources/stamp");
+        runAfterCopying("echo $$ >src/main/resources/stamp");
         project.module();
         project.module();
-        assertThat(project.builds).hasSize(1);
+        assertThat(project.buildMessages).hasSize(1);
         assertThat(project.path("src/main/resources/stamp")).doesNotExist();
     }
 
     @Test
     void anEditDuringTheBuildCausesAnotherOne() throws IOException {
-        afterCopying("printf faster >" + project.path(RESOURCE));
+        runAfterCopying("printf faster >" + project.path(RESOURCE));
         assertThat(project.resource("mode")).isEqualTo("faster");
-        assertThat(project.builds).hasSize(2);
+        assertThat(project.buildMessages).hasSize(2);
     }
 
     @Test
@@ -105,7 +106,7 @@ class BuildCacheTest {
         project.module();
         project.write("../lib.jar", "22");
         project.module();
-        assertThat(project.builds).hasSize(2);
+        assertThat(project.buildMessages).hasSize(2);
     }
 
     @Test
@@ -114,12 +115,12 @@ class BuildCacheTest {
                 new BuildCache(
                         ProjectBuild.of(project.directory, List.of(), project.environment()),
                         _ -> {});
-        cache.current(false);
+        cache.currentSnapshot(false);
         project.variables.put("FAULTLINE_REBUILD", "true");
         project.module();
-        assertThat(project.builds).hasSize(1);
+        assertThat(project.buildMessages).hasSize(1);
         project.module();
-        assertThat(project.builds).as("once per command").hasSize(1);
+        assertThat(project.buildMessages).as("once per command").hasSize(1);
 
         project.variables.put("FAULTLINE_REBUILD", "always");
         assertThatIllegalArgumentException()

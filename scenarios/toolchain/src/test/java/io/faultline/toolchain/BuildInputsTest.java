@@ -43,7 +43,7 @@ class BuildInputsTest {
         project.variables.remove("GRADLE_USER_HOME");
     }
 
-    private void maven() throws IOException {
+    private void writeMavenProject() throws IOException {
         project.write("pom.xml", ProjectFiles.pom(POM));
         project.write(
                 "../parent/pom.xml",
@@ -51,14 +51,14 @@ class BuildInputsTest {
                         + "<properties><extra>../extra</extra></properties></project>");
     }
 
-    private void gradle() throws IOException {
+    private void writeGradleProject() throws IOException {
         project.write("settings.gradle", "include 'app'");
         project.write("app/build.gradle", "apply from: \"$rootDir/../common.gradle\"");
         project.write("../common.gradle", "file('../version.txt'); System.getenv('SHOP_STAGE')");
     }
 
     /// Each file is created, changed and deleted.
-    private void watches(String... files) throws IOException {
+    private void assertWatches(String... files) throws IOException {
         var initial = project.digest();
         for (var file : files) {
             project.write(file, "1");
@@ -73,7 +73,7 @@ class BuildInputsTest {
         }
     }
 
-    private void ignores(String... files) throws IOException {
+    private void assertIgnores(String... files) throws IOException {
         var initial = project.digest();
         for (var file : files) {
             project.write(file, "apiVersion: faultline/v2\nname: shop\n");
@@ -89,8 +89,8 @@ class BuildInputsTest {
 
     @Test
     void filesAnywhereInAProjectAreBuildInputs() throws IOException {
-        maven();
-        watches(
+        writeMavenProject();
+        assertWatches(
                 "src/main/resources/out/notes.log",
                 "api/orders.yaml",
                 "queries/explain.json",
@@ -101,8 +101,8 @@ class BuildInputsTest {
 
     @Test
     void aFileThatAPomNamesIsABuildInputEvenOutsideTheProject() throws IOException {
-        maven();
-        watches(
+        writeMavenProject();
+        assertWatches(
                 "values.txt",
                 ".config/live.properties",
                 "../common/resources/a.sql",
@@ -116,9 +116,9 @@ class BuildInputsTest {
 
     @Test
     void mavenSettingsAreBuildInputs() throws IOException {
-        maven();
+        writeMavenProject();
         project.variables.put("MAVEN_ARGS", "-s ../team.xml -Dextra=../given");
-        watches(
+        assertWatches(
                 "../../home/.m2/settings.xml",
                 "../team.xml",
                 "../given/c.sql",
@@ -127,9 +127,9 @@ class BuildInputsTest {
 
     @Test
     void resultsScenariosTestsAndOutputsAreNotBuildInputs() throws IOException {
-        maven();
+        writeMavenProject();
         project.write("src/main/java/A.java", "");
-        ignores(
+        assertIgnores(
                 "faultline.yaml",
                 "src/main/resources/crash.yml",
                 "out/index.html",
@@ -146,7 +146,7 @@ class BuildInputsTest {
 
     @Test
     void anEnvironmentVariableIsABuildInputIfTheToolOrAFileReadsIt() throws IOException {
-        maven();
+        writeMavenProject();
         project.write("src/main/resources/app.properties", "region=${env.SHOP_REGION}");
         assertThat(List.of("SHOP_STAGE", "SHOP_REGION", "MAVEN_ARGS", "MAVEN_OPTS"))
                 .allMatch(this::watchesVariable);
@@ -155,15 +155,15 @@ class BuildInputsTest {
 
     @Test
     void theJdkIsABuildInput() throws IOException {
-        maven();
+        writeMavenProject();
         project.variables.put("JAVA_HOME", project.path("../jdk").toString());
-        watches("../jdk/release");
+        assertWatches("../jdk/release");
     }
 
     @Test
     void gradleScriptsSettingsAndTheirReferencesAreBuildInputs() throws IOException {
-        gradle();
-        watches(
+        writeGradleProject();
+        assertWatches(
                 "gradle.properties",
                 "gradle/libs.versions.toml",
                 "app/schemas/order.avsc",
@@ -172,15 +172,15 @@ class BuildInputsTest {
                 "../../home/.gradle/init.d/team.gradle");
         assertThat(List.of("SHOP_STAGE", "ORG_GRADLE_PROJECT_stage"))
                 .allMatch(this::watchesVariable);
-        ignores("build/a", "app/build/b", ".gradle/c", "../../home/.gradle/caches/d");
+        assertIgnores("build/a", "app/build/b", ".gradle/c", "../../home/.gradle/caches/d");
     }
 
     @Test
     void aSymbolicLinkIsFollowedUnlessItLeadsBack() throws IOException {
-        maven();
+        writeMavenProject();
         Files.createSymbolicLink(project.path("self"), project.directory);
         Files.createSymbolicLink(
                 project.path("api"), Files.createDirectory(project.path("../api")));
-        watches("../api/orders.yaml");
+        assertWatches("../api/orders.yaml");
     }
 }

@@ -28,7 +28,7 @@ class BuildSettingsTest {
     }
 
     /// A project whose wrapper fails with its JDK and its last argument as the error.
-    private ProjectFiles echoing() throws IOException {
+    private ProjectFiles echoingProject() throws IOException {
         var project = new ProjectFiles(temporary);
         project.write("pom.xml", ProjectFiles.pom(""));
         project.write("mvnw", "for last; do :; done; echo \"[ERROR] $JAVA_HOME $last\"; exit 1");
@@ -37,7 +37,7 @@ class BuildSettingsTest {
 
     @Test
     void theBuildGetsItsArgumentsAndTheJdkOfItsVersion() throws IOException {
-        var files = echoing();
+        var files = echoingProject();
         jdk(".sdkman/candidates/java/12", "12.0.2");
         var wanted = jdk(".sdkman/candidates/java/13", "13.0.1");
         files.variables.put("HOME", "" + temporary);
@@ -66,13 +66,13 @@ class BuildSettingsTest {
                         new BuildJdks(
                                         new BuildEnvironment(Map.of("JAVA_HOME_8", "" + home)),
                                         _ -> {})
-                                .installed(8))
+                                .findInstalled(8))
                 .contains(home);
     }
 
     @Test
     void initSelectsTheProfileWithTheDriverAndSkipsTheFrontEnd() throws IOException {
-        var files = echoing();
+        var files = echoingProject();
         files.write("mvnw", "echo \"[ERROR] $*\"; exit 1");
         files.write(
                 "pom.xml",

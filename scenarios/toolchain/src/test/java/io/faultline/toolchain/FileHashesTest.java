@@ -20,10 +20,11 @@ import java.time.ZoneOffset;
 class FileHashesTest {
 
     /// The first example of FIPS 180-2.
-    private static final String OF_ABC =
+    private static final String SHA256_OF_ABC =
             "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 
-    private static final Clock LATER = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
+    private static final Clock FUTURE_CLOCK =
+            Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
 
     @TempDir private Path directory;
 
@@ -39,8 +40,8 @@ class FileHashesTest {
     void anotherProcessFindsTheHashInTheCache() throws IOException {
         var file = file("abc");
 
-        assertThat(new FileHashes(cache(), LATER).hash(file)).isEqualTo(OF_ABC);
-        assertThat(new FileHashes(cache(), LATER).hash(file)).isEqualTo(OF_ABC);
+        assertThat(new FileHashes(cache(), FUTURE_CLOCK).hash(file)).isEqualTo(SHA256_OF_ABC);
+        assertThat(new FileHashes(cache(), FUTURE_CLOCK).hash(file)).isEqualTo(SHA256_OF_ABC);
         assertThat(Files.readAllLines(cache())).hasSize(1);
     }
 
@@ -49,28 +50,28 @@ class FileHashesTest {
         var file = file("abc");
         var justNow = Clock.fixed(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
 
-        assertThat(new FileHashes(cache(), justNow).hash(file)).isEqualTo(OF_ABC);
+        assertThat(new FileHashes(cache(), justNow).hash(file)).isEqualTo(SHA256_OF_ABC);
         assertThat(cache()).doesNotExist();
     }
 
     @Test
     void aReplacementWithTheSameSizeAndTimeIsHashedAgain() throws IOException {
-        var hashes = new FileHashes(cache(), LATER);
+        var hashes = new FileHashes(cache(), FUTURE_CLOCK);
         var file = file("xyz");
         hashes.hash(file);
         var other = Files.writeString(directory.resolve("other"), "abc");
         Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
         Files.move(other, file, StandardCopyOption.REPLACE_EXISTING);
 
-        assertThat(hashes.hash(file)).isEqualTo(OF_ABC);
+        assertThat(hashes.hash(file)).isEqualTo(SHA256_OF_ABC);
     }
 
     @Test
     void aDamagedLineIsIgnored() throws IOException {
         var file = file("abc");
-        new FileHashes(cache(), LATER).hash(file);
+        new FileHashes(cache(), FUTURE_CLOCK).hash(file);
         Files.writeString(cache(), Files.readString(cache()).replace(" ba78", " 0000"));
 
-        assertThat(new FileHashes(cache(), LATER).hash(file)).isEqualTo(OF_ABC);
+        assertThat(new FileHashes(cache(), FUTURE_CLOCK).hash(file)).isEqualTo(SHA256_OF_ABC);
     }
 }

@@ -57,7 +57,7 @@ class MavenDownloadTest {
     @AfterEach
     void stopMirror() throws IOException {
         mirror.stop(0);
-        CacheEntry.delete(download.entry().directory());
+        CacheEntry.delete(download.cacheEntry().directory());
     }
 
     private BuildEnvironment environment(String userInfo, String path) {
@@ -87,7 +87,7 @@ class MavenDownloadTest {
 
         assertThatThrownBy(() -> download.command(environment("", "/maven2")))
                 .hasMessageContaining("instead of " + download.sha256());
-        assertThat(download.entry().directory()).isEmptyDirectory();
+        assertThat(download.cacheEntry().directory()).isEmptyDirectory();
     }
 
     @Test
@@ -113,7 +113,8 @@ class MavenDownloadTest {
         var maven = MavenDownload.PINNED.command(BuildEnvironment.current());
         var words = Stream.concat(maven.words().stream(), Stream.of("--version")).toList();
 
-        var process = new BuildEnvironment(Map.of()).process(words, maven.directory()).start();
+        var process =
+                new BuildEnvironment(Map.of()).processBuilder(words, maven.directory()).start();
 
         assertThat(process.getInputStream())
                 .asString(StandardCharsets.UTF_8)

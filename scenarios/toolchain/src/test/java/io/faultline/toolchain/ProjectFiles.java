@@ -17,7 +17,7 @@ final class ProjectFiles {
     final Map<String, String> variables = new HashMap<>(System.getenv());
 
     /// One sentence for each build.
-    final List<String> builds = new ArrayList<>();
+    final List<String> buildMessages = new ArrayList<>();
 
     /// @param temporary gets the project as `work/shop`
     ProjectFiles(Path temporary) throws IOException {
@@ -60,12 +60,12 @@ final class ProjectFiles {
     ProjectModule module() {
         return new ProjectModules(
                         new Project(directory.toString(), Optional.empty(), Optional.empty()))
-                .module(environment(), builds::add);
+                .module(environment(), buildMessages::add);
     }
 
     /// The text of a file on the class path after a build; null if there is none.
     String resource(String name) {
-        for (var place : ProjectModule.split(module().classPath())) {
+        for (var place : ProjectModule.splitClassPath(module().classPath())) {
             try {
                 if (Files.exists(place.resolve(name))) {
                     return Files.readString(place.resolve(name));

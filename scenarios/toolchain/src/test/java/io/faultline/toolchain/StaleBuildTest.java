@@ -38,12 +38,12 @@ class StaleBuildTest {
                 .containsExactlyInAnyOrder("New.class", "new.sql", "mode");
     }
 
-    private void isNotRebuilt() throws IOException {
-        project.builds.clear();
+    private void assertNotRebuilt() throws IOException {
+        project.buildMessages.clear();
         project.write("faultline.yaml", "apiVersion: faultline/v2");
         project.variables.put("SHOP_JOB_ID", "7");
         project.module();
-        assertThat(project.builds).isEmpty();
+        assertThat(project.buildMessages).isEmpty();
     }
 
     @Test
@@ -82,13 +82,14 @@ class StaleBuildTest {
         assertThat(project.resource("mode")).isEqualTo("variable");
         project.write("../switch", "");
         assertThat(project.resource("mode")).isEqualTo("file");
-        isNotRebuilt();
+        assertNotRebuilt();
         assertThat(project.path("bin/classes/leftover")).hasContent("mine");
     }
 
     @Test
     void gradleFollowsTaskInputsPropertiesAndIncludedBuilds() throws IOException {
-        assumeTrue(project.environment().command("gradle").isPresent(), "Gradle is not installed");
+        assumeTrue(
+                project.environment().findCommand("gradle").isPresent(), "Gradle is not installed");
         project.write("gradle.properties", "org.gradle.daemon=false");
         project.write("settings.gradle", "includeBuild '../lib'");
         project.write("../lib/settings.gradle", "");
@@ -119,7 +120,7 @@ class StaleBuildTest {
                 .binaryContent()
                 .asString()
                 .contains("second");
-        isNotRebuilt();
+        assertNotRebuilt();
         assertThat(project.path("build/resources/main/leftover")).hasContent("mine");
     }
 }

@@ -17,21 +17,21 @@ class UserCacheTest {
     @TempDir private Path folder;
 
     /// Not even root can create a directory below a file.
-    private String unwritable;
+    private String unwritablePath;
 
     @BeforeEach
     void block() throws IOException {
-        unwritable = Files.createFile(folder.resolve("file")).toString();
+        unwritablePath = Files.createFile(folder.resolve("file")).toString();
     }
 
     private Path fallback() {
         return UserCache.choose(
-                Map.of("HOME", unwritable, "XDG_CACHE_HOME", "relative"), "?", folder);
+                Map.of("HOME", unwritablePath, "XDG_CACHE_HOME", "relative"), "?", folder);
     }
 
     @Test
     void theHomeVariableIsUsedWhenTheHomeOfTheAccountCannotBeWritten() {
-        assertThat(UserCache.choose(Map.of("HOME", folder.toString()), unwritable, folder))
+        assertThat(UserCache.choose(Map.of("HOME", folder.toString()), unwritablePath, folder))
                 .isEqualTo(folder.resolve(".cache/faultline"))
                 .isDirectory();
     }

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /// @param <T> the type of the result
 public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
 
-    private boolean here;
+    private boolean isComplete;
     private T value;
 
     /// Waits until one alternative completes, and takes only that one. If several are ready at the
@@ -71,7 +71,7 @@ public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
         var simulation = Simulation.current("Awaited");
         simulation.arrive();
         for (var one : some) {
-            one.here = false;
+            one.isComplete = false;
             one.value = null;
         }
         int left = needed;
@@ -90,7 +90,7 @@ public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
         var turn = simulation.suspension(names);
         var gathering = new WaitCountdown(left);
         try {
-            missing.forEach(one -> one.join(turn, gathering));
+            missing.forEach(one -> one.registerWait(turn, gathering));
             if (nanos == Place.FOREVER) {
                 turn.await();
             } else {
@@ -104,31 +104,31 @@ public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
 
     /// Whether this alternative completed in the latest wait.
     public final boolean isHere() {
-        return here;
+        return isComplete;
     }
 
     /// The result: the store item, the signal's value, or the task's result.
     ///
     /// @throws IllegalStateException if this alternative did not complete
     public final T get() {
-        if (!here) {
+        if (!isComplete) {
             throw new IllegalStateException(this + " has not arrived: check isHere first");
         }
         return value;
     }
 
     /// Marks this alternative as completed.
-    final void come(T value) {
-        this.here = true;
+    final void complete(T value) {
+        this.isComplete = true;
         this.value = value;
     }
 
-    /// Completes this alternative with [#come] if that is possible without blocking.
+    /// Completes this alternative with [#complete] if that is possible without blocking.
     abstract boolean comesAtOnce();
 
     /// Registers the wait.
-    abstract void join(Suspension turn, WaitCountdown gathering);
+    abstract void registerWait(Suspension turn, WaitCountdown gathering);
 
-    /// Deregisters the wait, and calls [#come] if it was satisfied.
+    /// Deregisters the wait, and calls [#complete] if it was satisfied.
     abstract void leave();
 }

@@ -11,7 +11,7 @@ final class Delay extends Awaited<Void> {
 
     private final long nanos;
     private Timer timer;
-    private boolean over;
+    private boolean hasElapsed;
 
     Delay(long nanos) {
         if (nanos < 0) {
@@ -24,19 +24,19 @@ final class Delay extends Awaited<Void> {
     @Override
     boolean comesAtOnce() {
         if (nanos == 0) {
-            come(null);
+            complete(null);
         }
         return nanos == 0;
     }
 
     @Override
-    void join(Suspension turn, WaitCountdown gathering) {
-        over = false;
+    void registerWait(Suspension turn, WaitCountdown gathering) {
+        hasElapsed = false;
         var simulation = Simulation.current("Awaited.delay");
         Runnable end =
                 () -> {
-                    over = true;
-                    if (gathering.isCompleteNow()) {
+                    hasElapsed = true;
+                    if (gathering.countDown()) {
                         turn.resume(null);
                     }
                 };
@@ -48,8 +48,8 @@ final class Delay extends Awaited<Void> {
         if (timer != null) {
             timer.cancel();
         }
-        if (over) {
-            come(null);
+        if (hasElapsed) {
+            complete(null);
         }
     }
 

@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 abstract non-sealed class QueuedAwaited<W, T> extends Awaited<T> {
 
     private final Line<W> line;
-    private final String what;
+    private final String description;
     private Waiter<W> waiter;
 
-    /// @param what a human-readable description of the wait
-    QueuedAwaited(Line<W> line, String what) {
+    /// @param description a human-readable description of the wait
+    QueuedAwaited(Line<W> line, String description) {
         this.line = line;
-        this.what = what;
+        this.description = description;
     }
 
     /// The item that the waiter brings to the queue; null if it receives one.
@@ -36,12 +36,12 @@ abstract non-sealed class QueuedAwaited<W, T> extends Awaited<T> {
     abstract T value(W item);
 
     @Override
-    void join(Suspension turn, WaitCountdown gathering) {
+    void registerWait(Suspension turn, WaitCountdown gathering) {
         if (waiter != null) {
             throw new IllegalStateException(
                     this + " is already being awaited; create a new one for each wait");
         }
-        waiter = line.enter(what, item(), 0, turn, gathering);
+        waiter = line.enter(description, item(), 0, turn, gathering);
         waiter.wanted = wanted();
     }
 
@@ -54,12 +54,12 @@ abstract non-sealed class QueuedAwaited<W, T> extends Awaited<T> {
         waiter = null;
         line.withdraw(left);
         if (left.hasCome) {
-            come(value(left.item));
+            complete(value(left.item));
         }
     }
 
     @Override
     public String toString() {
-        return what;
+        return description;
     }
 }

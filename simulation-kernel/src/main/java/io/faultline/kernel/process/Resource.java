@@ -116,7 +116,7 @@ public final class Resource {
         check(places);
         place.arrive("Resource.preempt", nanos);
         if (isNext(priority) && places > free()) {
-            occupy(-holders.evict(places - free(), priority));
+            occupy(-holders.preempt(places - free(), priority));
         }
         boolean taken = acquire(places, nanos, priority);
         serve(); // Those who lost places may have lost more than it takes.
@@ -136,7 +136,7 @@ public final class Resource {
             boolean comesAtOnce() {
                 place.arrive("Resource.acquiring");
                 if (takeNow(item())) {
-                    come(places);
+                    complete(places);
                 }
                 return isHere();
             }
@@ -149,7 +149,7 @@ public final class Resource {
 
             @Override
             Integer value(ResourceRequest claim) {
-                return claim.places();
+                return claim.units();
             }
         };
     }
@@ -282,7 +282,7 @@ public final class Resource {
     }
 
     private boolean takeNow(ResourceRequest claim) {
-        if (!isNext(claim.priority()) || claim.places() > free()) {
+        if (!isNext(claim.priority()) || claim.units() > free()) {
             return false;
         }
         give(claim);
@@ -313,7 +313,7 @@ public final class Resource {
     }
 
     private void give(ResourceRequest claim) {
-        occupy(claim.places());
+        occupy(claim.units());
         if (holders != null) {
             holders.add(claim, new SimTime(place.now()));
         }
@@ -325,7 +325,7 @@ public final class Resource {
 
     private void serve() {
         for (var next = line.first();
-                next != null && next.item.places() <= free();
+                next != null && next.item.units() <= free();
                 next = line.first()) {
             give(next.item);
             line.go(next);

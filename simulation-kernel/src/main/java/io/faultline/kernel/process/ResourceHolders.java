@@ -14,14 +14,14 @@ final class ResourceHolders {
 
     /// Units that were acquired together.
     private static final class Holding {
-        private final ResourceRequest claim;
-        private final SimTime since;
-        private int places;
+        private final ResourceRequest request;
+        private final SimTime acquiredAt;
+        private int units;
 
-        Holding(ResourceRequest claim, SimTime since) {
-            this.claim = claim;
-            this.since = since;
-            this.places = claim.places();
+        Holding(ResourceRequest request, SimTime acquiredAt) {
+            this.request = request;
+            this.acquiredAt = acquiredAt;
+            this.units = request.units();
         }
     }
 
@@ -31,7 +31,7 @@ final class ResourceHolders {
     private final List<Holding> holdings = new ArrayList<>();
 
     /// Preempted holdings, which their events may still release, for example in `finally`.
-    private final List<Holding> lost = new ArrayList<>();
+    private final List<Holding> preemptedHoldings = new ArrayList<>();
 
     ResourceHolders(Resource resource) {
         this.resource = resource;
@@ -46,30 +46,32 @@ final class ResourceHolders {
     ///
     /// @return the number of freed units; may exceed `needed`, because a holder loses all units
     ///   that it acquired together
-    int evict(int needed, int priority) {
-        lost.removeIf(holding -> holding.claim.by().isOver());
+    int preempt(int needed, int priority) {
+        preemptedHoldings.removeIf(holding -> holding.request.requester().isOver());
         var victims = new ArrayList<Holding>();
         int freed = 0;
         var lessUrgent =
                 holdings.reversed().stream()
-                        .filter(holding -> holding.claim.priority() > priority)
-                        .filter(holding -> holding.claim.by() != null)
-                        .filter(holding -> holding.claim.by().isWaiting())
-                        .sorted(Comparator.comparing(holding -> -(long) holding.claim.priority()))
+                        .filter(holding -> holding.request.priority() > priority)
+                        .filter(holding -> holding.request.requester() != null)
+                        .filter(holding -> holding.request.requester().isWaiting())
+                        .sorted(Comparator.comparing(holding -> -(long) holding.request.priority()))
                         .toList();
         for (var holding : lessUrgent) {
             if (freed < needed) {
                 victims.add(holding);
-                freed += holding.places;
+                freed += holding.units;
             }
         }
         if (freed < needed) {
             return 0;
         }
         holdings.removeAll(victims);
-        lost.addAll(victims);
+        preemptedHoldings.addAll(victims);
         for (var holding : victims) {
-            holding.claim.by().interrupt(new Preemption(resource, holding.places, holding.since));
+            holding.request
+                    .requester()
+                    .interrupt(new Preemption(resource, holding.units, holding.acquiredAt));
         }
         return freed;
     }
@@ -79,26 +81,26 @@ final class ResourceHolders {
     ///
     /// @return the number of units that become free
     int release(RunningEvent by, int places) {
-        int left = reduce(holdings, by, places);
-        int gone = left - reduce(lost, by, left);
+        int left = releaseFrom(holdings, by, places);
+        int gone = left - releaseFrom(preemptedHoldings, by, left);
         left -= gone;
         for (var holding : List.copyOf(holdings)) {
-            left = reduce(holdings, holding.claim.by(), left);
+            left = releaseFrom(holdings, holding.request.requester(), left);
         }
         return places - gone;
     }
 
     /// @return how many of `places` are left
-    private static int reduce(List<Holding> among, RunningEvent by, int places) {
+    private static int releaseFrom(List<Holding> among, RunningEvent by, int places) {
         int left = places;
         for (var holding : List.copyOf(among).reversed()) {
-            if (Objects.equals(holding.claim.by(), by)) {
-                int given = Math.min(left, holding.places);
-                holding.places -= given;
+            if (Objects.equals(holding.request.requester(), by)) {
+                int given = Math.min(left, holding.units);
+                holding.units -= given;
                 left -= given;
             }
         }
-        among.removeIf(holding -> holding.places == 0);
+        among.removeIf(holding -> holding.units == 0);
         return left;
     }
 }

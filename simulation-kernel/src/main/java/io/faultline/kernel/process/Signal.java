@@ -41,7 +41,7 @@ public final class Signal {
             boolean comesAtOnce() {
                 place.arrive("Signal.awaiting");
                 if (useRemembered()) {
-                    come(null);
+                    complete(null);
                 }
                 return isHere();
             }

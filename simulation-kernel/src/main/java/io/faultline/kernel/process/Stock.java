@@ -52,7 +52,7 @@ public final class Stock {
     /// @param nanos the timeout; zero or more
     /// @return whether the amount was added; if not, the stock is unchanged
     public boolean put(long amount, long nanos) {
-        return move(putters, amount, nanos, "put");
+        return transfer(putters, amount, nanos, "put");
     }
 
     /// Takes an amount out; waits until all of it is available.
@@ -65,7 +65,7 @@ public final class Stock {
     /// @param nanos the timeout; zero or more
     /// @return whether the amount was taken; if not, the stock is unchanged
     public boolean take(long amount, long nanos) {
-        return move(takers, amount, nanos, "take");
+        return transfer(takers, amount, nanos, "take");
     }
 
     /// A put as one alternative of a composite wait.
@@ -85,7 +85,7 @@ public final class Stock {
     public int cancel(Object entity) {
         place.arrive("Stock.cancel");
         int ended = putters.cancel(entity) + takers.cancel(entity);
-        serve();
+        serveWaiters();
         return ended;
     }
 
@@ -96,7 +96,7 @@ public final class Stock {
     /// The current level.
     public long level() {
         place.catchUp();
-        return now();
+        return currentLevel();
     }
 
     /// The time-weighted mean level.
@@ -126,10 +126,10 @@ public final class Stock {
         takers.resetStatistics();
     }
 
-    private boolean move(Line<Long> line, long amount, long nanos, String verb) {
-        check(amount, verb);
+    private boolean transfer(Line<Long> line, long amount, long nanos, String verb) {
+        checkAmount(amount, verb);
         place.arrive("Stock." + verb, nanos);
-        if (moveNow(line, amount)) {
+        if (tryTransferNow(line, amount)) {
             return true;
         }
         if (nanos == 0) {
@@ -137,15 +137,15 @@ public final class Stock {
             return false;
         }
         try {
-            return line.await(what(line, amount), amount, nanos) != null;
+            return line.await(describeWait(line, amount), amount, nanos) != null;
         } finally {
-            serve(); // Without this one at the head, the next may fit.
+            serveWaiters(); // Without this one at the head, the next may fit.
         }
     }
 
     private Awaited<Long> awaited(Line<Long> line, long amount, String verb) {
-        check(amount, verb);
-        return new QueuedAwaited<>(line, what(line, amount)) {
+        checkAmount(amount, verb);
+        return new QueuedAwaited<>(line, describeWait(line, amount)) {
             @Override
             Long item() {
                 return amount;
@@ -154,8 +154,8 @@ public final class Stock {
             @Override
             boolean comesAtOnce() {
                 place.arrive("Stock." + verb);
-                if (moveNow(line, amount)) {
-                    come(amount);
+                if (tryTransferNow(line, amount)) {
+                    complete(amount);
                 }
                 return isHere();
             }
@@ -163,7 +163,7 @@ public final class Stock {
             @Override
             void leave() {
                 super.leave();
-                serve();
+                serveWaiters();
             }
 
             @Override
@@ -173,7 +173,7 @@ public final class Stock {
         };
     }
 
-    private void check(long amount, String verb) {
+    private void checkAmount(long amount, String verb) {
         if (amount < 1 || amount > capacity) {
             throw new IllegalArgumentException(
                     "cannot %s %s: the amount for stock %s must be between 1 and %s"
@@ -181,30 +181,30 @@ public final class Stock {
         }
     }
 
-    private String what(Line<Long> line, long amount) {
+    private String describeWait(Line<Long> line, long amount) {
         return (line == putters ? "room for " : "") + amount + " of stock " + place;
     }
 
-    private boolean moveNow(Line<Long> line, long amount) {
+    private boolean tryTransferNow(Line<Long> line, long amount) {
         if (line.first() != null || !fits(line, amount)) {
             return false;
         }
-        change(line, amount);
+        adjustLevel(line, amount);
         line.passAtOnce();
-        serve();
+        serveWaiters();
         return true;
     }
 
     private boolean fits(Line<Long> line, long amount) {
-        return amount <= (line == putters ? capacity - now() : now());
+        return amount <= (line == putters ? capacity - currentLevel() : currentLevel());
     }
 
-    private void change(Line<Long> line, long amount) {
-        level.set(place.now(), line == putters ? now() + amount : now() - amount);
+    private void adjustLevel(Line<Long> line, long amount) {
+        level.set(place.now(), line == putters ? currentLevel() + amount : currentLevel() - amount);
     }
 
     /// Serves the waiters at the heads of both queues for as long as one of them fits.
-    private void serve() {
+    private void serveWaiters() {
         boolean served = true;
         while (served) {
             served = serveFirst(takers) || serveFirst(putters);
@@ -216,17 +216,17 @@ public final class Stock {
         if (first == null || !fits(line, first.item)) {
             return false;
         }
-        change(line, first.item);
+        adjustLevel(line, first.item);
         line.go(first);
         return true;
     }
 
-    private long now() {
+    private long currentLevel() {
         return (long) level.value();
     }
 
     @Override
     public String toString() {
-        return "stock " + place + " (" + now() + " of " + capacity + ")";
+        return "stock " + place + " (" + currentLevel() + " of " + capacity + ")";
     }
 }

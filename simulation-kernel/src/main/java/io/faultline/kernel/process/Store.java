@@ -130,7 +130,7 @@ public final class Store<T> {
                 place.arrive("Store.taking");
                 var element = takeNow(wanted);
                 if (element != null) {
-                    come(element);
+                    complete(element);
                 }
                 return isHere();
             }
@@ -161,7 +161,7 @@ public final class Store<T> {
             boolean comesAtOnce() {
                 place.arrive("Store.putting");
                 if (putNow(element)) {
-                    come(element);
+                    complete(element);
                 }
                 return isHere();
             }

@@ -31,8 +31,8 @@ public final class Task<T> {
     private final Line<T> joiners;
     private final Object entity;
 
-    private RunningEvent running;
-    private boolean over;
+    private RunningEvent runningEvent;
+    private boolean isFinished;
     private T result;
     private Throwable thrown;
 
@@ -97,10 +97,10 @@ public final class Task<T> {
             @Override
             boolean comesAtOnce() {
                 place.arrive("Task.join");
-                if (over) {
-                    come(resultOrFailure());
+                if (isFinished) {
+                    complete(resultOrThrow());
                 }
-                return over;
+                return isFinished;
             }
 
             @Override
@@ -118,11 +118,11 @@ public final class Task<T> {
     /// @return false if the task has ended, or interrupts itself, in which case nothing happens
     public boolean interrupt(Object reason) {
         place.arrive("Task.interrupt");
-        if (over) {
+        if (isFinished) {
             return false;
         }
-        if (running != null) {
-            return running.interrupt(reason);
+        if (runningEvent != null) {
+            return runningEvent.interrupt(reason);
         }
         end(
                 null,
@@ -134,12 +134,12 @@ public final class Task<T> {
     /// Whether the code has returned or thrown, or the task was cancelled.
     public boolean isOver() {
         place.catchUp();
-        return over;
+        return isFinished;
     }
 
-    private T resultOrFailure() {
+    private T resultOrThrow() {
         if (thrown != null) {
-            throw Task.<RuntimeException>undeclared(thrown);
+            throw Task.<RuntimeException>sneakyThrow(thrown);
         }
         return result;
     }
@@ -148,7 +148,7 @@ public final class Task<T> {
     ///
     /// @return whether there was a joiner
     private boolean end(T result, Throwable thrown) {
-        this.over = true;
+        this.isFinished = true;
         this.result = result;
         this.thrown = thrown;
         boolean told = false;
@@ -165,32 +165,34 @@ public final class Task<T> {
     }
 
     @SuppressWarnings("unchecked")
-    private static <E extends Throwable> E undeclared(Throwable thrown) throws E {
+    private static <E extends Throwable> E sneakyThrow(Throwable thrown) throws E {
         throw (E) thrown;
     }
 
     @Override
     public String toString() {
-        return "task " + place + (over ? " (over)" : running == null ? " (not started)" : "");
+        return "task "
+                + place
+                + (isFinished ? " (over)" : runningEvent == null ? " (not started)" : "");
     }
 
     /// The event in which the code runs.
     private final class Work extends PostedEvent {
         private final Callable<T> code;
-        private final Object written;
+        private final Object originalCode;
 
-        /// @param written the caller's original `Runnable` or `Callable`
-        Work(Callable<T> code, Object written) {
+        /// @param originalCode the caller's original `Runnable` or `Callable`
+        Work(Callable<T> code, Object originalCode) {
             this.code = code;
-            this.written = written;
+            this.originalCode = originalCode;
         }
 
         @Override
         protected void run() throws Throwable {
-            if (over) {
+            if (isFinished) {
                 return; // The task was cancelled.
             }
-            running = place.runningEvent();
+            runningEvent = place.runningEvent();
             T made;
             try {
                 made = code.call();
@@ -216,7 +218,7 @@ public final class Task<T> {
 
         @Override
         protected Object modelCode() {
-            return written;
+            return originalCode;
         }
     }
 }

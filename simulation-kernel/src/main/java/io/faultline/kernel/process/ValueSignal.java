@@ -20,15 +20,15 @@ public final class ValueSignal<T> {
 
     private final Place place;
     private final Line<T> line;
-    private final String what;
-    private T remembered;
+    private final String description;
+    private T rememberedValue;
 
     /// @param name appears in messages, as in `waits for signal prices`
     /// @throws IllegalStateException outside a run
     public ValueSignal(String name) {
         place = new Place("ValueSignal", name);
         line = new Line<>(place);
-        what = "signal " + name;
+        description = "signal " + name;
     }
 
     /// Waits for a signal, unless a value is stored.
@@ -44,22 +44,22 @@ public final class ValueSignal<T> {
     /// @return the signal's value; empty after a timeout
     public Optional<T> await(long nanos) {
         place.arrive("ValueSignal.await", nanos);
-        var value = useRemembered();
+        var value = takeRememberedValue();
         if (value != null || nanos == 0) {
             return Optional.ofNullable(value);
         }
-        return Optional.ofNullable(line.await(what, null, nanos)).map(waiter -> waiter.item);
+        return Optional.ofNullable(line.await(description, null, nanos)).map(waiter -> waiter.item);
     }
 
     /// The next signal as one alternative of a composite wait.
     public Awaited<T> awaiting() {
-        return new QueuedAwaited<>(line, what) {
+        return new QueuedAwaited<>(line, description) {
             @Override
             boolean comesAtOnce() {
                 place.arrive("ValueSignal.awaiting");
-                var value = useRemembered();
+                var value = takeRememberedValue();
                 if (value != null) {
-                    come(value);
+                    complete(value);
                 }
                 return isHere();
             }
@@ -101,16 +101,16 @@ public final class ValueSignal<T> {
     private void signalNow(T value) {
         var next = line.first();
         if (next == null) {
-            remembered = value;
+            rememberedValue = value;
         } else {
             next.item = value;
             line.go(next);
         }
     }
 
-    private T useRemembered() {
-        var was = remembered;
-        remembered = null;
+    private T takeRememberedValue() {
+        var was = rememberedValue;
+        rememberedValue = null;
         return was;
     }
 
@@ -119,12 +119,12 @@ public final class ValueSignal<T> {
                 value,
                 () ->
                         "the value of "
-                                + what
+                                + description
                                 + " must not be null; use Signal if there is no value");
     }
 
     @Override
     public String toString() {
-        return what;
+        return description;
     }
 }

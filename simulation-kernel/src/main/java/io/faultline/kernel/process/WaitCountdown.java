@@ -4,16 +4,16 @@ package io.faultline.kernel.process;
 /// The blocked event is resumed when the required number of alternatives have completed.
 final class WaitCountdown {
 
-    private int missing;
+    private int remaining;
 
-    /// @param missing the number of alternatives that must complete
-    WaitCountdown(int missing) {
-        this.missing = missing;
+    /// @param remaining the number of alternatives that must complete
+    WaitCountdown(int remaining) {
+        this.remaining = remaining;
     }
 
     /// Records that one alternative has completed, and returns whether it was the last one
     /// required.
-    boolean isCompleteNow() {
-        return --missing == 0;
+    boolean countDown() {
+        return --remaining == 0;
     }
 }

@@ -76,7 +76,7 @@ final class Waiter<T> {
     /// Has it go on, at the present instant, unless it still waits for something else.
     void wake() {
         hasCome = true;
-        if (gathering == null || gathering.isCompleteNow()) {
+        if (gathering == null || gathering.countDown()) {
             turn.resume(null);
         }
     }

@@ -47,8 +47,11 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
     @Override
     public double quantile(double u) {
         Require.insideUnitInterval(u);
-        double logit = u <= 0.5 ? lowerLogit(alpha, beta, u) : -lowerLogit(beta, alpha, 1 - u);
-        return Math.clamp(lo + share(logit) * (hi - lo), lo, hi);
+        double logit =
+                u <= 0.5
+                        ? lowerQuantileLogit(alpha, beta, u)
+                        : -lowerQuantileLogit(beta, alpha, 1 - u);
+        return Math.clamp(lo + logistic(logit) * (hi - lo), lo, hi);
     }
 
     @Override
@@ -67,7 +70,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
     }
 
     /// The quantile between 0 and 1 at a probability of one half or less, as ln(x / (1 - x)).
-    private static double lowerLogit(double a, double b, double probability) {
+    private static double lowerQuantileLogit(double a, double b, double probability) {
         double logBeta = logBeta(a, b);
         double target = StrictMath.log(probability);
         // Where x is tiny, the probability of less is x^a / (a B(a, b)), to the last bit.
@@ -79,11 +82,11 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
             logit = Math.max(logit, nearlyNormalLogit(a, b, probability));
         }
         for (int i = 0; i < 200; i++) {
-            double x = share(logit);
+            double x = logistic(logit);
             double tail = regularizedBeta(x, a, b);
             double density =
                     StrictMath.exp(
-                            a * StrictMath.log(x) + b * StrictMath.log(share(-logit)) - logBeta);
+                            a * StrictMath.log(x) + b * StrictMath.log(logistic(-logit)) - logBeta);
             // Far from the solution the tangent may point beyond what a double can hold.
             double step = Math.clamp((target - StrictMath.log(tail)) * tail / density, -1, 1);
             logit += step;
@@ -106,7 +109,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
         return StrictMath.log(a / b) - 2 * w;
     }
 
-    private static double share(double logit) {
+    private static double logistic(double logit) {
         return 1 / (1 + StrictMath.exp(-logit));
     }
 }

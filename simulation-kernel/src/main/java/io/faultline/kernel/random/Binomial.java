@@ -31,7 +31,7 @@ public record Binomial(int trials, double chance, double each) implements Distri
                 trials * chance
                         + Math.sqrt(trials * chance * (1 - chance)) * StandardNormal.quantile(u);
         return each
-                * DiscreteQuantileSearch.least(
+                * DiscreteQuantileSearch.smallestSatisfying(
                         Math.min(near, trials),
                         n ->
                                 n >= trials

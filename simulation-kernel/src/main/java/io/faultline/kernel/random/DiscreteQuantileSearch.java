@@ -10,7 +10,7 @@ final class DiscreteQuantileSearch {
     /// The smallest non-negative integer that satisfies a monotone predicate.
     ///
     /// @param near the initial guess; the closer, the faster the search
-    static double least(double near, DoublePredicate holds) {
+    static double smallestSatisfying(double near, DoublePredicate holds) {
         double high = Math.max(0, Math.rint(near));
         double low = high - 1;
         double stride = 1;

@@ -34,7 +34,7 @@ public record Exponential(double mean) implements Distribution {
     /// exact one decides about the others, a few in a million, and about the longest spans.
     long nanos(double u) {
         double about = mean * QuickLogarithm.ofReciprocal(1 - u) + 0.5;
-        double error = (mean + 1) * QuickLogarithm.ERROR;
+        double error = (mean + 1) * QuickLogarithm.MAX_ERROR;
         long nanos = (long) (about - error);
         return nanos == (long) (about + error) && nanos < LONGEST
                 ? nanos

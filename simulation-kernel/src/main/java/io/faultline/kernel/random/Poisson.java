@@ -29,7 +29,7 @@ public record Poisson(double count, double each) implements Distribution {
         Require.insideUnitInterval(u);
         double near = count + Math.sqrt(count) * StandardNormal.quantile(u);
         return each
-                * DiscreteQuantileSearch.least(
+                * DiscreteQuantileSearch.smallestSatisfying(
                         near,
                         n ->
                                 u <= 0.5

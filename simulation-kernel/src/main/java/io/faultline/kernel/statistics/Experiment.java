@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 public final class Experiment {
 
     /// The initial number of runs; fewer give no useful estimate of the variance.
-    private static final int FIRST_RUNS = 10;
+    private static final int INITIAL_RUNS = 10;
 
     private Experiment() {}
 
@@ -57,7 +57,7 @@ public final class Experiment {
             throw new IllegalArgumentException("the precision must be positive; got " + precision);
         }
         var series = new Series();
-        int next = Math.min(FIRST_RUNS, most);
+        int next = Math.min(INITIAL_RUNS, most);
         while (true) {
             run(series.size(), next, base, run::applyAsDouble).forEach(series::add);
             var mean = series.mean(confidence);

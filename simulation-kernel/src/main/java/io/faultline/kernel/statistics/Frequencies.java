@@ -13,30 +13,30 @@ import java.util.Locale;
 /// ```
 public final class Frequencies {
 
-    private static final int WIDEST_BAR = 50;
+    private static final int MAX_BAR_WIDTH = 50;
 
-    private final double from;
-    private final double width;
+    private final double lowerBound;
+    private final double binWidth;
     private final long[] counts;
     private long below;
     private long above;
 
-    /// @param from the lower edge of the first bin
-    /// @param width the width of each bin; more than 0
+    /// @param lowerBound the lower edge of the first bin
+    /// @param binWidth the width of each bin; more than 0
     /// @param classes the number of bins
-    public Frequencies(double from, double width, int classes) {
-        if (!(width > 0) || !Double.isFinite(from + width * classes) || classes < 1) {
+    public Frequencies(double lowerBound, double binWidth, int classes) {
+        if (!(binWidth > 0) || !Double.isFinite(lowerBound + binWidth * classes) || classes < 1) {
             throw new IllegalArgumentException(
                     "a histogram must have at least one bin and a positive bin width; got %s bins of width %s starting at %s"
-                            .formatted(classes, width, from));
+                            .formatted(classes, binWidth, lowerBound));
         }
-        this.from = from;
-        this.width = width;
+        this.lowerBound = lowerBound;
+        this.binWidth = binWidth;
         this.counts = new long[classes];
     }
 
     public void add(double value) {
-        double range = Math.floor((value - from) / width);
+        double range = Math.floor((value - lowerBound) / binWidth);
         if (range < 0) {
             below++;
         } else if (range < counts.length) {
@@ -55,7 +55,7 @@ public final class Frequencies {
 
     /// The lower edge of a bin; for an index equal to the number of bins, the last upper edge.
     public double start(int range) {
-        return from + range * width;
+        return lowerBound + range * binWidth;
     }
 
     /// The number of values in a bin, including its lower edge and excluding its upper edge.
@@ -86,19 +86,19 @@ public final class Frequencies {
                         1, Math.max(Math.max(below, above), Arrays.stream(counts).max().orElse(0)));
         var text = new StringBuilder();
         if (below > 0) {
-            line(text, "less", below, most);
+            appendBar(text, "less", below, most);
         }
         for (int i = 0; i < counts.length; i++) {
-            line(text, String.format(Locale.ROOT, "%.4g", start(i)), counts[i], most);
+            appendBar(text, String.format(Locale.ROOT, "%.4g", start(i)), counts[i], most);
         }
         if (above > 0) {
-            line(text, "more", above, most);
+            appendBar(text, "more", above, most);
         }
         return text.toString();
     }
 
-    private static void line(StringBuilder text, String label, long count, long most) {
-        var bar = "#".repeat((int) Math.ceilDiv(count * WIDEST_BAR, most));
+    private static void appendBar(StringBuilder text, String label, long count, long most) {
+        var bar = "#".repeat((int) Math.ceilDiv(count * MAX_BAR_WIDTH, most));
         text.append(String.format(Locale.ROOT, "%10s %9d %s", label, count, bar).stripTrailing())
                 .append('\n');
     }

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 public final class Series {
 
     /// The batch size of the MSER-5 warm-up rule.
-    private static final int TOGETHER = 5;
+    private static final int MSER_BATCH_SIZE = 5;
 
     private double[] values;
     private int size;
@@ -71,7 +71,7 @@ public final class Series {
     ///
     /// @param confidence such as 0.95
     public Estimate mean(double confidence) {
-        checkShare("the confidence", confidence);
+        checkFraction("the confidence", confidence);
         if (size < 2) {
             throw new IllegalStateException(
                     "a confidence interval requires at least two values; got " + size);
@@ -89,7 +89,7 @@ public final class Series {
     ///
     /// @param share 0.5 for the median, 0.99 for the 99th percentile
     public double quantile(double share) {
-        checkShare("the fraction", share);
+        checkFraction("the fraction", share);
         if (size == 0) {
             throw new IllegalStateException("a quantile requires at least one value");
         }
@@ -104,7 +104,7 @@ public final class Series {
     /// @param confidence such as 0.95; the true confidence is at least this
     public Estimate quantile(double share, double confidence) {
         double value = quantile(share);
-        checkShare("the confidence", confidence);
+        checkFraction("the confidence", confidence);
         var sorted = sorted();
         // How many of the values lie below the true quantile is binomial.
         var below = new BinomialDistribution(null, size, share);
@@ -126,7 +126,7 @@ public final class Series {
     /// The rule is MSER-5: White, Cobb & Spratt, "A comparison of five steady-state truncation
     /// heuristics for simulation", Winter Simulation Conference 2000.
     public OptionalInt warmUp() {
-        int groups = size / TOGETHER;
+        int groups = size / MSER_BATCH_SIZE;
         double sum = 0;
         double squares = 0;
         double least = Double.POSITIVE_INFINITY;
@@ -134,19 +134,19 @@ public final class Series {
         // Scan backwards, so one pass suffices. Skip cut points that leave too few batches.
         double origin = size == 0 ? 0 : values[size - 1];
         for (int group = groups - 1; group >= 0; group--) {
-            double mean = meanOf(group * TOGETHER, TOGETHER) - origin;
+            double mean = meanOf(group * MSER_BATCH_SIZE, MSER_BATCH_SIZE) - origin;
             sum += mean;
             squares += mean * mean;
             int rest = groups - group;
             double error = (squares - sum * sum / rest) / ((double) rest * rest);
-            if (rest > TOGETHER && error <= least) {
+            if (rest > MSER_BATCH_SIZE && error <= least) {
                 least = error;
                 best = group;
             }
         }
-        return best > groups / 2 || groups <= TOGETHER
+        return best > groups / 2 || groups <= MSER_BATCH_SIZE
                 ? OptionalInt.empty()
-                : OptionalInt.of(best * TOGETHER);
+                : OptionalInt.of(best * MSER_BATCH_SIZE);
     }
 
     /// The values after the [#warmUp].
@@ -246,7 +246,7 @@ public final class Series {
         return sum / count;
     }
 
-    private static void checkShare(String what, double share) {
+    private static void checkFraction(String what, double share) {
         if (!(share > 0 && share < 1)) {
             throw new IllegalArgumentException(what + " must be in (0, 1); got " + share);
         }

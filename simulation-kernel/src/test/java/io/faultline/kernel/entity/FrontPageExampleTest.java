@@ -20,7 +20,7 @@ class FrontPageExampleTest {
 
     @Test
     void theEntitiesPrintWhatTheReadmeShows(@TempDir Path classes) throws Exception {
-        var source = block("java\n");
+        var source = readmeCodeBlock("java\n");
         assertThat(PROJECT.resolve("src/main/java/Heartbeats.java")).hasContent(source);
         Compilation.into(classes, source).clean();
 
@@ -33,29 +33,30 @@ class FrontPageExampleTest {
         var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(printed).isZero();
-        assertThat(printed).isEqualToNormalizingNewlines(block("console\n\\$ mvn [^\n]*\n"));
+        assertThat(printed)
+                .isEqualToNormalizingNewlines(readmeCodeBlock("console\n\\$ mvn [^\n]*\n"));
     }
 
     @Test
     void thePomExcerptIsPartOfTheProject() throws IOException {
         assertThat(Files.readString(PROJECT.resolve("pom.xml")))
-                .contains(block("xml\n").indent(2).replace("  \n", "\n"));
+                .contains(readmeCodeBlock("xml\n").indent(2).replace("  \n", "\n"));
     }
 
     @Test
     void theProjectUsesTheCurrentVersion() throws IOException {
-        var version = first("<version>(.*?)</version>", Path.of("../pom.xml"));
-        assertThat(block("xml\n"))
+        var version = firstMatch("<version>(.*?)</version>", Path.of("../pom.xml"));
+        assertThat(readmeCodeBlock("xml\n"))
                 .contains("faultline-kernel</artifactId><version>" + version + "<")
                 .contains("faultline-weaver</artifactId><version>" + version + "<");
     }
 
     /// The rest of the first code block that begins with a pattern.
-    private static String block(String start) throws IOException {
-        return first("(?s)```" + start + "(.*?)```", Path.of("../README.md"));
+    private static String readmeCodeBlock(String start) throws IOException {
+        return firstMatch("(?s)```" + start + "(.*?)```", Path.of("../README.md"));
     }
 
-    private static String first(String pattern, Path file) throws IOException {
+    private static String firstMatch(String pattern, Path file) throws IOException {
         return Pattern.compile(pattern)
                 .matcher(Files.readString(file))
                 .results()

@@ -30,7 +30,7 @@ class QuickLogarithmTest {
             }
         }
         // With room for what becomes of it when it is multiplied and rounded.
-        assertThat(worst).isPositive().isLessThan(QuickLogarithm.ERROR / 5);
+        assertThat(worst).isPositive().isLessThan(QuickLogarithm.MAX_ERROR / 5);
     }
 
     private static double error(double x) {

@@ -21,18 +21,18 @@ class ExperimentTest {
     /// A queue with exponential gaps and services, of which 200 customers make use.
     @Entity
     static class Shop {
-        private final Exponential gap = new Exponential(SECOND);
-        private final Exponential service;
+        private final Exponential interarrivalTime = new Exponential(SECOND);
+        private final Exponential serviceTime;
         private final Resource clerk = new Resource("clerk", 1);
-        private final Tally stays = new Tally();
+        private final Tally sojournTimes = new Tally();
 
-        Shop(double service) {
-            this.service = new Exponential(service * SECOND);
+        Shop(double serviceTime) {
+            this.serviceTime = new Exponential(serviceTime * SECOND);
         }
 
         public void open(int customers) {
             this.visit();
-            Kronos.sleep(gap.sampleNanos(Kronos.random("gaps")));
+            Kronos.sleep(interarrivalTime.sampleNanos(Kronos.random("gaps")));
             if (customers > 1) {
                 this.open(customers - 1);
             }
@@ -41,13 +41,13 @@ class ExperimentTest {
         public void visit() {
             long arrival = Kronos.currentTime();
             clerk.acquire();
-            Kronos.blockingSleep(service.sampleNanos(Kronos.random("services")));
+            Kronos.blockingSleep(serviceTime.sampleNanos(Kronos.random("services")));
             clerk.release();
-            stays.add((Kronos.currentTime() - arrival) / SECOND);
+            sojournTimes.add((Kronos.currentTime() - arrival) / SECOND);
         }
     }
 
-    private static double stay(long seed, double service) {
+    private static double meanSojournTime(long seed, double service) {
         var simulation = new Simulation(seed);
         var shop = new Shop[1];
         simulation.within(() -> {
@@ -55,7 +55,7 @@ class ExperimentTest {
             shop[0].open(200);
         });
         simulation.run();
-        return shop[0].stays.mean();
+        return shop[0].sojournTimes.mean();
     }
 
     @Test
@@ -76,14 +76,14 @@ class ExperimentTest {
                         1,
                         seed -> {
                             runs.incrementAndGet();
-                            return stay(seed, 0.5);
+                            return meanSojournTime(seed, 0.5);
                         });
         var mean = stays.mean(0.95);
         assertThat(mean.halfWidth()).isLessThanOrEqualTo(0.05 * mean.value());
         assertThat(stays.size()).isEqualTo(runs.get()).isBetween(11, 200);
         assertThat(stays.values())
-                .isEqualTo(Experiment.series(runs.get(), 1, s -> stay(s, 0.5)).values());
-        assertThat(Experiment.seriesWithin(0.001, 0.95, 12, 1, s -> stay(s, 0.5)).size())
+                .isEqualTo(Experiment.series(runs.get(), 1, s -> meanSojournTime(s, 0.5)).values());
+        assertThat(Experiment.seriesWithin(0.001, 0.95, 12, 1, s -> meanSojournTime(s, 0.5)).size())
                 .isEqualTo(12);
     }
 
@@ -91,9 +91,9 @@ class ExperimentTest {
     /// customers, and do not if each has its own.
     @Test
     void pairedSeedsRevealADifferenceThatIndependentSeedsMiss() {
-        var slow = Experiment.series(20, 1, seed -> stay(seed, 0.50));
-        var fast = Experiment.series(20, 1, seed -> stay(seed, 0.49));
-        var others = Experiment.series(20, 2, seed -> stay(seed, 0.49));
+        var slow = Experiment.series(20, 1, seed -> meanSojournTime(seed, 0.50));
+        var fast = Experiment.series(20, 1, seed -> meanSojournTime(seed, 0.49));
+        var others = Experiment.series(20, 2, seed -> meanSojournTime(seed, 0.49));
         assertThat(slow.minus(fast).mean(0.95).low()).isPositive();
         assertThat(slow.minus(others).mean(0.95).contains(0)).isTrue();
     }

@@ -21,7 +21,7 @@ class SeriesTest {
     ///
     /// @param likeness how much; its correlation at lag 1
     /// @param start where it begins
-    private static Series process(long seed, int size, double likeness, double start) {
+    private static Series autocorrelatedSeries(long seed, int size, double likeness, double start) {
         var noise = new Normal(0, 1);
         var stream = new RandomStreams(seed).stream("noise");
         var series = new Series();
@@ -34,12 +34,13 @@ class SeriesTest {
     }
 
     /// In how many of many cases an interval has the true mean in it.
-    private static Proportion covered(Function<Series, Estimate> interval) {
+    private static Proportion coverage(Function<Series, Estimate> interval) {
         int cases = 2_000;
         long covered =
                 IntStream.range(0, cases)
                         .filter(seed ->
-                                interval.apply(process(seed, 1_000, 0.5, 100)).contains(100))
+                                interval.apply(autocorrelatedSeries(seed, 1_000, 0.5, 100))
+                                        .contains(100))
                         .count();
         return new Proportion(covered, cases);
     }
@@ -66,7 +67,7 @@ class SeriesTest {
 
     @Test
     void batchMeansOfCorrelatedValuesGiveTheNominalCoverage() {
-        var batches = covered(series -> series.batches(20).mean(0.95));
+        var batches = coverage(series -> series.batches(20).mean(0.95));
         assertThat(batches.judge(0.95, 0.02)).as(batches.toString()).isEqualTo(Verdict.AGREES);
     }
 
@@ -74,14 +75,14 @@ class SeriesTest {
     /// narrow, and holds in three of four cases.
     @Test
     void treatingCorrelatedValuesAsIndependentGivesTooLowCoverage() {
-        var alone = covered(series -> series.mean(0.95));
+        var alone = coverage(series -> series.mean(0.95));
         assertThat(alone.judge(0.95, 0.05)).as(alone.toString()).isEqualTo(Verdict.DISAGREES);
         assertThat(alone.judge(0.742, 0.05)).as(alone.toString()).isEqualTo(Verdict.AGREES);
     }
 
     @Test
     void theCorrelationTellsWhetherBatchesAreLongEnough() {
-        var series = process(1, 20_000, 0.8, 100);
+        var series = autocorrelatedSeries(1, 20_000, 0.8, 100);
         assertThat(series.correlation()).isCloseTo(0.8, within(0.02));
         assertThat(series.batches(10_000).correlation()).isGreaterThan(0.5);
         assertThat(series.batches(40).correlation()).isCloseTo(0, within(2 / Math.sqrt(40)));
@@ -89,7 +90,7 @@ class SeriesTest {
 
     @Test
     void theWarmUpIsLeftOut() {
-        var series = process(1, 4_000, 0.98, -300);
+        var series = autocorrelatedSeries(1, 4_000, 0.98, -300);
         int end = series.warmUp().orElseThrow();
         assertThat(end).isBetween(150, 800); // After 228, 4 are left of the 400 at the start.
         assertThat(series.tally().mean()).isLessThan(97);
@@ -99,7 +100,7 @@ class SeriesTest {
 
     @Test
     void aStationarySeriesHasAtMostAShortWarmUp() {
-        assertThat(process(1, 4_000, 0, 100).warmUp().orElseThrow()).isLessThan(400);
+        assertThat(autocorrelatedSeries(1, 4_000, 0, 100).warmUp().orElseThrow()).isLessThan(400);
         assertThat(Series.of(new double[100]).warmUp()).hasValue(0);
     }
 

@@ -56,32 +56,33 @@ public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
     }
 
     Object call(Object... values) {
-        long index = number(values[0]) - FIRST_ADDRESS;
+        long index = toLong(values[0]) - FIRST_ADDRESS;
         var process = NativeProcess.here();
         if (process == null || index < 0 || index >= Libc.names().size()) {
-            throw new UnsupportedOperationException(Libc.unopened("this function's library"));
+            throw new UnsupportedOperationException(
+                    Libc.unsupportedLibraryMessage("this function's library"));
         }
         var given =
                 Arrays.stream(values, capturesErrno ? 2 : 1, values.length)
-                        .mapToLong(Downcall::number)
+                        .mapToLong(Downcall::toLong)
                         .toArray();
         var name = Libc.names().get((int) index);
-        long found = process.call(name, Arrays.copyOf(given, Upcalls.ARGUMENTS));
-        long result = "dlsym".equals(name) && found != 0 ? callable(given[1]) : found;
+        long found = process.call(name, Arrays.copyOf(given, Upcalls.ARGUMENT_COUNT));
+        long result = "dlsym".equals(name) && found != 0 ? javaCallableAddress(given[1]) : found;
         if (capturesErrno) {
             MemorySegment.copy(process.errno(), 0, (MemorySegment) values[1], 0, Integer.BYTES);
         }
-        return function.returnLayout().map(layout -> value(layout, result)).orElse(null);
+        return function.returnLayout().map(layout -> toJavaValue(layout, result)).orElse(null);
     }
 
     /// `dlsym` returns a stub for native callers; a Java caller needs the made-up address.
-    private static long callable(long symbol) {
-        return find(NativeHeap.at(symbol, Integer.MAX_VALUE).getString(0))
+    private static long javaCallableAddress(long symbol) {
+        return find(NativeHeap.segmentAt(symbol, Integer.MAX_VALUE).getString(0))
                 .map(MemorySegment::address)
                 .orElse(0L);
     }
 
-    private static long number(Object value) {
+    private static long toLong(Object value) {
         return switch (value) {
             case MemorySegment segment when !segment.isNative() ->
                     throw new UnsupportedOperationException(
@@ -96,7 +97,7 @@ public record Downcall(FunctionDescriptor function, boolean capturesErrno) {
         };
     }
 
-    private static Object value(MemoryLayout layout, long number) {
+    private static Object toJavaValue(MemoryLayout layout, long number) {
         return switch (layout) {
             case AddressLayout address ->
                     MemorySegment.ofAddress(number)

@@ -12,7 +12,7 @@ final class Imports {
 
     /// The functions that run for real, by the names that [Libc#name] returns. The stream functions
     /// are safe because the only streams are standard output and error.
-    private static final Pattern COMPUTING =
+    private static final Pattern PURE_FUNCTIONS =
             Pattern.compile(
                     String.join(
                             "|",
@@ -35,13 +35,13 @@ final class Imports {
                             "tls_get_addr|stack_chk_fail|dl_iterate_phdr|[a-z]+[dt]i[23]"));
 
     /// The parts of the C++ standard library that use threads, files, clocks or real randomness.
-    private static final Pattern CPP_SYSTEM =
+    private static final Pattern CPP_SYSTEM_SYMBOLS =
             Pattern.compile(
                     "thread|filebuf|basic_file|fstream|filesystem|chrono|random_device|futex"
                             + "|condition_variable.*wait");
 
     /// The mangled names of `new`, `delete` and the members of the C++ standard library.
-    private static final Pattern CPP =
+    private static final Pattern CPP_SYMBOLS =
             Pattern.compile(
                     "_Z(n[wa]|d[la]|(T[A-Z]|Thn?\\d+_|Tv\\w+?_)?N?K?(S[abdiost]|9__gnu_cxx)).*");
 
@@ -57,10 +57,10 @@ final class Imports {
 
     /// Whether the dynamic linker supports [SharedObject#bind]: `fcntl64` came with glibc 2.28.
     static boolean canBeBound() {
-        return real("fcntl64") != 0 && real("gnu_get_libc_version") != 0;
+        return realAddress("fcntl64") != 0 && realAddress("gnu_get_libc_version") != 0;
     }
 
-    private static long real(String symbol) {
+    private static long realAddress(String symbol) {
         return Linker.nativeLinker()
                 .defaultLookup()
                 .find(symbol)
@@ -72,27 +72,29 @@ final class Imports {
     static long binding(SharedObject.Import symbol) {
         var name = Libc.name(symbol.name());
         if (ALIASES.containsKey(name)) {
-            return real(ALIASES.get(name));
+            return realAddress(ALIASES.get(name));
         }
         // A library tests whether an optional function exists by comparing it with NULL.
-        if (symbol.isData() || symbol.isWeak() && real(symbol.name()) == 0) {
+        if (symbol.isData() || symbol.isWeak() && realAddress(symbol.name()) == 0) {
             return 0;
         }
         if (Libc.isSystemCall(name)) {
-            return Upcalls.function(name);
+            return Upcalls.functionAddress(name);
         }
         boolean computes =
-                isCpp(name) ? !CPP_SYSTEM.matcher(name).find() : COMPUTING.matcher(name).matches();
-        return computes ? 0 : Upcalls.refusal(name);
+                isCpp(name)
+                        ? !CPP_SYSTEM_SYMBOLS.matcher(name).find()
+                        : PURE_FUNCTIONS.matcher(name).matches();
+        return computes ? 0 : Upcalls.abortStubAddress(name);
     }
 
     private static boolean isCpp(String name) {
-        return CPP.matcher(name).matches();
+        return CPP_SYMBOLS.matcher(name).matches();
     }
 
     /// Binds the imports of JNA's own library, which needs real executable memory for its calls.
     /// The functions that it looks up are simulated.
-    static long bindingOfJna(SharedObject.Import symbol) {
+    static long jnaBinding(SharedObject.Import symbol) {
         var name = Libc.name(symbol.name());
         return name.startsWith("dl") || name.equals(Libc.ERRNO) ? binding(symbol) : 0;
     }

@@ -36,7 +36,7 @@ public final class JniLibraries {
         var directories = System.getProperty("java.library.path", "");
         for (var directory : directories.split(File.pathSeparator)) {
             var file = new File(directory, System.mapLibraryName(name)).getAbsolutePath();
-            if (jvm.outside(() -> Files.isRegularFile(real(jvm, file)))) {
+            if (jvm.outside(() -> Files.isRegularFile(realPath(jvm, file)))) {
                 load(jvm, caller, file);
                 return;
             }
@@ -61,13 +61,14 @@ public final class JniLibraries {
         try {
             copy = jvm.outside(() -> copy(jvm, file));
         } catch (UnlistedLibrary unlisted) {
-            throw unlisted.refusal(file);
+            throw unlisted.recordRefusal(file);
         }
         var process = NativeProcess.here();
         boolean wasLoading = process.isLoading;
         process.isLoading = true;
         try {
-            PrivateLibrary.load(caller, file, copy.file.toString(), JniLibraries::replacement);
+            PrivateLibrary.load(
+                    caller, file, copy.file.toString(), JniLibraries::replacementAddress);
         } catch (UnsatisfiedLinkError e) {
             throw failure(file, String.valueOf(e.getMessage()).replace(copy.file + ": ", ""), null);
         } finally {
@@ -76,39 +77,39 @@ public final class JniLibraries {
             process.refuseIfDue();
         }
         jvm.outside(() -> {
-            jvm.platform().nativeCode().loaded(copy.library);
+            jvm.platform().nativeCode().recordLibraryLoad(copy.library);
             return null;
         });
     }
 
     private record Copy(String library, Path file) {}
 
-    private static Path real(SimulatedJvm jvm, String file) {
-        return Path.of(jvm.folder() == null ? file : jvm.folder().real(file));
+    private static Path realPath(SimulatedJvm jvm, String file) {
+        return Path.of(jvm.fileSystem() == null ? file : jvm.fileSystem().real(file));
     }
 
     private static Copy copy(SimulatedJvm jvm, String file) {
-        if (!Files.isRegularFile(real(jvm, file))) {
+        if (!Files.isRegularFile(realPath(jvm, file))) {
             throw new UnsatisfiedLinkError("Can't load library: " + file);
         }
         try {
-            var bytes = Files.readAllBytes(real(jvm, file));
+            var bytes = Files.readAllBytes(realPath(jvm, file));
             var object = new SharedObject(bytes);
             var library =
-                    builtIn(object.jniFunctions())
-                            .or(() -> listed(jvm, file))
+                    builtInLibrary(object.jniFunctions())
+                            .or(() -> allowlistEntry(jvm, file))
                             .orElseThrow(() -> new UnlistedLibrary(object.imports()));
             if (!Imports.canBeBound()) {
                 throw failure(file, "JNI in virtual time needs glibc 2.28 or later", null);
             }
-            object.bind(library.equals(JNA) ? Imports::bindingOfJna : Imports::binding);
+            object.bind(library.equals(JNA) ? Imports::jnaBinding : Imports::binding);
             return new Copy(library, Files.write(Files.createTempFile("faultline", ".so"), bytes));
         } catch (IOException | IllegalArgumentException e) {
             throw failure(file, e.getMessage(), e);
         }
     }
 
-    private static Optional<String> builtIn(List<String> functions) {
+    private static Optional<String> builtInLibrary(List<String> functions) {
         return BUILT_IN.keySet().stream()
                 .filter(prefix -> !functions.isEmpty())
                 .filter(prefix -> functions.stream().allMatch(name -> name.startsWith(prefix)))
@@ -116,8 +117,8 @@ public final class JniLibraries {
                 .findFirst();
     }
 
-    private static Optional<String> listed(SimulatedJvm jvm, String file) {
-        return jvm.platform().nativeCode().libraries().stream()
+    private static Optional<String> allowlistEntry(SimulatedJvm jvm, String file) {
+        return jvm.platform().nativeCode().allowedLibraries().stream()
                 .filter(new File(file).getName()::contains)
                 .findFirst();
     }
@@ -130,14 +131,16 @@ public final class JniLibraries {
 
     /// Returns the address of the function that replaces a JNI function, or 0. Its own arguments
     /// follow the JNI environment and the class.
-    private static long replacement(String function) {
+    private static long replacementAddress(String function) {
         return switch (function) {
             case "Java_com_sun_jna_Native_malloc" ->
-                    Upcalls.of("Native.malloc", (process, a) -> process.call("malloc", a[2]));
+                    Upcalls.stubAddress(
+                            "Native.malloc", (process, a) -> process.call("malloc", a[2]));
             case "Java_com_sun_jna_Native_free" ->
-                    Upcalls.of("Native.free", (process, a) -> process.call("free", a[2]));
+                    Upcalls.stubAddress("Native.free", (process, a) -> process.call("free", a[2]));
             case "Java_com_github_luben_zstd_Zstd_setCompressionWorkers" ->
-                    Upcalls.of("setCompressionWorkers", (_, a) -> refuseWorkers((int) a[3]));
+                    Upcalls.stubAddress(
+                            "setCompressionWorkers", (_, a) -> refuseWorkers((int) a[3]));
             default -> 0;
         };
     }

@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 final class NativeFiles {
 
     static final int ENOMEM = 12;
-    static final int USER = 1000;
+    static final int USER_ID = 1000;
 
     private static final int ENOTDIR = 20;
     private static final int EISDIR = 21;
@@ -67,9 +67,9 @@ final class NativeFiles {
     private static final int MAP_SHARED = 1;
     private static final int MAP_FIXED = 0x10;
     private static final int MAP_ANONYMOUS = 0x20;
-    private static final int REGULAR = 0x8000 | 0x1A4;
-    private static final int DIRECTORY = 0x4000 | 0x1ED;
-    private static final int LINK = 0xA000 | 0x1FF;
+    private static final int REGULAR_FILE_MODE = 0x8000 | 0x1A4;
+    private static final int DIRECTORY_MODE = 0x4000 | 0x1ED;
+    private static final int SYMLINK_MODE = 0xA000 | 0x1FF;
 
     private static final class OpenFile {
         private final FileChannel channel;
@@ -109,8 +109,8 @@ final class NativeFiles {
             case AccessDeniedException _ -> Errno.EACCES;
             case DirectoryNotEmptyException _ -> ENOTEMPTY;
             case NotLinkException _ -> Errno.EINVAL;
-            case IOException _ when message.endsWith(Errno.text(Errno.ENOSPC)) -> Errno.ENOSPC;
-            case IOException _ when message.endsWith(Errno.text(Errno.EBADF)) -> Errno.EBADF;
+            case IOException _ when message.endsWith(Errno.message(Errno.ENOSPC)) -> Errno.ENOSPC;
+            case IOException _ when message.endsWith(Errno.message(Errno.EBADF)) -> Errno.EBADF;
             case IOException _ when message.endsWith("Is a directory") -> EISDIR;
             case IOException _ when message.endsWith("Not a directory") -> ENOTDIR;
             default -> Errno.EIO;
@@ -118,7 +118,7 @@ final class NativeFiles {
     }
 
     private static Path path(long name) {
-        return Path.of(NativeHeap.text(name));
+        return Path.of(NativeHeap.readString(name));
     }
 
     private static BasicFileAttributes attributes(Path path, LinkOption... options)
@@ -127,7 +127,9 @@ final class NativeFiles {
     }
 
     private static int mode(BasicFileAttributes attributes) {
-        return attributes.isSymbolicLink() ? LINK : attributes.isDirectory() ? DIRECTORY : REGULAR;
+        return attributes.isSymbolicLink()
+                ? SYMLINK_MODE
+                : attributes.isDirectory() ? DIRECTORY_MODE : REGULAR_FILE_MODE;
     }
 
     private long inode(BasicFileAttributes attributes) {
@@ -142,7 +144,7 @@ final class NativeFiles {
         }
         var file = open.get(descriptor);
         if (file == null) {
-            throw new IOException(Errno.text(Errno.EBADF));
+            throw new IOException(Errno.message(Errno.EBADF));
         }
         return file;
     }
@@ -151,7 +153,7 @@ final class NativeFiles {
     private OpenFile file(int descriptor, int forbiddenMode) throws IOException {
         var file = file(descriptor);
         if ((file.flags & O_ACCMODE) == forbiddenMode) {
-            throw new IOException(Errno.text(Errno.EBADF));
+            throw new IOException(Errno.message(Errno.EBADF));
         }
         return file;
     }
@@ -199,7 +201,7 @@ final class NativeFiles {
     }
 
     private static ByteBuffer buffer(long address, long size) {
-        return NativeHeap.at(address, Math.min(size, 1 << 30)).asByteBuffer();
+        return NativeHeap.segmentAt(address, Math.min(size, 1 << 30)).asByteBuffer();
     }
 
     long read(int descriptor, long to, long size) throws IOException {
@@ -212,10 +214,11 @@ final class NativeFiles {
 
     long write(int descriptor, long from, long size) throws IOException {
         if (descriptor == 1 || descriptor == 2) {
-            process.jvm().print(NativeHeap.at(from, size).toArray(JAVA_BYTE), descriptor == 2);
+            process.jvm()
+                    .print(NativeHeap.segmentAt(from, size).toArray(JAVA_BYTE), descriptor == 2);
             return size;
         }
-        var file = changing(descriptor);
+        var file = touchForWrite(descriptor);
         if ((file.flags & O_APPEND) != 0) {
             file.channel.position(file.channel.size());
         }
@@ -223,10 +226,10 @@ final class NativeFiles {
     }
 
     long write(int descriptor, long from, long size, long position) throws IOException {
-        return changing(descriptor).channel.write(buffer(from, size), position);
+        return touchForWrite(descriptor).channel.write(buffer(from, size), position);
     }
 
-    private OpenFile changing(int descriptor) throws IOException {
+    private OpenFile touchForWrite(int descriptor) throws IOException {
         var file = file(descriptor, O_RDONLY);
         file.modified = TimeUnit.NANOSECONDS.toSeconds(process.jvm().epochNanos());
         return file;
@@ -245,7 +248,7 @@ final class NativeFiles {
     }
 
     long truncate(int descriptor, long size) throws IOException {
-        var channel = changing(descriptor).channel;
+        var channel = touchForWrite(descriptor).channel;
         if (size > channel.size()) {
             channel.map(MapMode.READ_WRITE, size, 0); // Maps nothing, but calls ftruncate.
         } else {
@@ -261,45 +264,45 @@ final class NativeFiles {
     }
 
     /// A host has one process, and POSIX record locks never conflict within a process.
-    long control(int descriptor, int command, long argument) throws IOException {
+    long fcntl(int descriptor, int command, long argument) throws IOException {
         var file = file(descriptor);
         return switch (command) {
             case F_GETFD, F_SETFD, F_SETLK, F_SETLKW -> 0;
             case F_GETFL -> file.flags;
             case F_GETLK -> {
-                NativeHeap.at(argument, Short.BYTES).set(JAVA_SHORT_UNALIGNED, 0, F_UNLCK);
+                NativeHeap.segmentAt(argument, Short.BYTES).set(JAVA_SHORT_UNALIGNED, 0, F_UNLCK);
                 yield 0;
             }
             default -> process.fail(Errno.EINVAL);
         };
     }
 
-    long status(long name, long to, LinkOption... options) throws IOException {
+    long stat(long name, long to, LinkOption... options) throws IOException {
         var attributes = attributes(path(name), options);
         long modified = attributes.lastModifiedTime().to(TimeUnit.SECONDS);
-        long size = attributes.isDirectory() ? NativeHeap.PAGE : attributes.size();
-        return fill(to, inode(attributes), mode(attributes), size, modified);
+        long size = attributes.isDirectory() ? NativeHeap.PAGE_SIZE : attributes.size();
+        return fillStat(to, inode(attributes), mode(attributes), size, modified);
     }
 
-    long statusOfOpen(int descriptor, long to) throws IOException {
+    long fstat(int descriptor, long to) throws IOException {
         var file = file(descriptor);
-        long size = file.mode == DIRECTORY ? NativeHeap.PAGE : file.channel.size();
-        return fill(to, file.inode, file.mode, size, file.modified);
+        long size = file.mode == DIRECTORY_MODE ? NativeHeap.PAGE_SIZE : file.channel.size();
+        return fillStat(to, file.inode, file.mode, size, file.modified);
     }
 
     /// Fills a `struct stat`.
-    private long fill(long address, long inode, int mode, long size, long modified) {
+    private long fillStat(long address, long inode, int mode, long size, long modified) {
         var layout =
                 process.jvm().outside(() -> process.jvm().platform().nativeCode().statLayout());
-        var stat = NativeHeap.at(address, layout.size()).fill((byte) 0);
+        var stat = NativeHeap.segmentAt(address, layout.size()).fill((byte) 0);
         stat.set(JAVA_LONG_UNALIGNED, 0, 1);
         stat.set(JAVA_LONG_UNALIGNED, 8, inode);
         stat.set(JAVA_INT_UNALIGNED, layout.links(), inodes.containsValue(inode) ? 1 : 0);
         stat.set(JAVA_INT_UNALIGNED, layout.mode(), mode);
-        stat.set(JAVA_INT_UNALIGNED, layout.owner(), USER);
-        stat.set(JAVA_INT_UNALIGNED, layout.owner() + Integer.BYTES, USER);
+        stat.set(JAVA_INT_UNALIGNED, layout.owner(), USER_ID);
+        stat.set(JAVA_INT_UNALIGNED, layout.owner() + Integer.BYTES, USER_ID);
         stat.set(JAVA_LONG_UNALIGNED, 48, size);
-        stat.set(JAVA_INT_UNALIGNED, 56, NativeHeap.PAGE);
+        stat.set(JAVA_INT_UNALIGNED, 56, NativeHeap.PAGE_SIZE);
         stat.set(JAVA_LONG_UNALIGNED, 64, Math.ceilDiv(size, 512));
         for (int time = 72; time <= 104; time += 16) {
             stat.set(JAVA_LONG_UNALIGNED, time, modified);
@@ -362,7 +365,7 @@ final class NativeFiles {
             return process.fail(Errno.EINVAL);
         }
         if ((flags & MAP_ANONYMOUS) != 0) {
-            long address = process.heap().allocate(size, NativeHeap.PAGE);
+            long address = process.heap().allocate(size, NativeHeap.PAGE_SIZE);
             return address == 0 ? process.fail(ENOMEM) : address;
         }
         var channel = file(descriptor).channel;
@@ -378,7 +381,7 @@ final class NativeFiles {
     }
 
     long unmap(long address, long size) {
-        if (process.heap().has(address, size)) {
+        if (process.heap().hasBlock(address, size)) {
             process.heap().free(address);
         } else if (mappings.get(address) instanceof ByteBuffer whole && whole.capacity() == size) {
             ((DirectBuffer) mappings.remove(address)).cleaner().clean();

@@ -13,12 +13,12 @@ import java.util.Map;
 /// the low bits of their addresses depend on earlier runs.
 final class NativeHeap {
 
-    static final int PAGE = 4096;
+    static final int PAGE_SIZE = 4096;
 
     private static final int CACHE_LINE = 64;
 
     /// A process gets no more than this, whatever the real machine has.
-    private static final long LIMIT = 4L << 30;
+    private static final long MAX_HEAP_BYTES = 4L << 30;
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
@@ -26,10 +26,10 @@ final class NativeHeap {
     private record Block(long start, long size) {}
 
     private final Map<Long, Block> blocks = new HashMap<>();
-    private long used;
+    private long usedBytes;
 
     /// Returns the memory at an address.
-    static MemorySegment at(long address, long size) {
+    static MemorySegment segmentAt(long address, long size) {
         if (address == 0 && size > 0) {
             throw new IllegalArgumentException("a pointer argument must not be NULL");
         }
@@ -37,13 +37,13 @@ final class NativeHeap {
     }
 
     /// Returns the C string at an address.
-    static String text(long address) {
-        return at(address, length(address) + 1).getString(0);
+    static String readString(long address) {
+        return segmentAt(address, stringLength(address) + 1).getString(0);
     }
 
     /// Returns the length of a C string, without reading past its end.
-    static long length(long address) {
-        var text = at(address, Long.MAX_VALUE);
+    static long stringLength(long address) {
+        var text = segmentAt(address, Long.MAX_VALUE);
         long length = 0;
         while (text.get(ValueLayout.JAVA_BYTE, length) != 0) {
             length++;
@@ -59,15 +59,15 @@ final class NativeHeap {
     /// @param alignment a power of two
     /// @return 0 if the process has no more memory
     long allocate(long size, long alignment) {
-        if (size < 0 || size > LIMIT - used || alignment > LIMIT) {
+        if (size < 0 || size > MAX_HEAP_BYTES - usedBytes || alignment > MAX_HEAP_BYTES) {
             return 0;
         }
-        long unit = Math.max(alignment, size < PAGE ? CACHE_LINE : PAGE);
+        long unit = Math.max(alignment, size < PAGE_SIZE ? CACHE_LINE : PAGE_SIZE);
         long start = UNSAFE.allocateMemory(size + unit);
         long address = (start + unit - 1) & -unit;
         UNSAFE.setMemory(address, size, (byte) 0);
         blocks.put(address, new Block(start, size));
-        used += size;
+        usedBytes += size;
         return address;
     }
 
@@ -86,13 +86,13 @@ final class NativeHeap {
         if (address != 0) {
             var block = block(address);
             blocks.remove(address);
-            used -= block.size;
+            usedBytes -= block.size;
             UNSAFE.freeMemory(block.start);
         }
     }
 
     /// Whether a block of exactly this size begins at an address.
-    boolean has(long address, long size) {
+    boolean hasBlock(long address, long size) {
         return blocks.get(address) instanceof Block block && block.size == size;
     }
 

@@ -25,11 +25,12 @@ public final class NativeProcess {
     private final SimulatedJvm jvm;
     private final NativeHeap heap = new NativeHeap();
     private final NativeFiles files = new NativeFiles(this);
-    private final Set<String> called = new HashSet<>();
-    private final Map<String, Long> constants = new HashMap<>();
+    private final Set<String> reportedFunctions = new HashSet<>();
+    private final Map<String, Long> internedStrings = new HashMap<>();
 
     /// One cell serves all threads: no other thread runs between a call's return and the next call.
-    private final MemorySegment errno = NativeHeap.at(heap.allocate(Integer.BYTES), Integer.BYTES);
+    private final MemorySegment errno =
+            NativeHeap.segmentAt(heap.allocate(Integer.BYTES), Integer.BYTES);
 
     /// The result of the next `dlerror`.
     String linkError;
@@ -37,7 +38,7 @@ public final class NativeProcess {
     /// Whether a JNI library is being loaded.
     boolean isLoading;
 
-    private Runnable refusal;
+    private Runnable pendingRefusal;
 
     private NativeProcess(SimulatedJvm jvm) {
         this.jvm = jvm;
@@ -61,7 +62,7 @@ public final class NativeProcess {
     /// Frees the memory of the processes that have ended. No thread of a program may be running.
     public static void release() {
         for (int i = ALL.size(); --i >= 0; ) {
-            if (ALL.get(i).jvm.isOver()) {
+            if (ALL.get(i).jvm.hasTerminated()) {
                 ALL.remove(i).heap.freeAll();
             }
         }
@@ -69,9 +70,9 @@ public final class NativeProcess {
 
     /// Calls a function of [Libc]. If it fails, the result is -1 and `errno` is set.
     long call(String function, long... arguments) {
-        if (Libc.isReported(function) && called.add(function)) {
+        if (Libc.isReported(function) && reportedFunctions.add(function)) {
             jvm.outside(() -> {
-                jvm.platform().nativeCode().simulated(function);
+                jvm.platform().nativeCode().recordSimulatedCall(function);
                 return null;
             });
         }
@@ -85,15 +86,15 @@ public final class NativeProcess {
     /// Ends the run because of a call from native code. A library's constructors hold the dynamic
     /// linker's lock, which the JVM needs, so they are allowed to finish first.
     void refuse(String function, String why) {
-        if (refusal == null) {
-            refusal = () -> Refusal.ofNativeCall(function, why);
+        if (pendingRefusal == null) {
+            pendingRefusal = () -> Refusal.refuseNativeCall(function, why);
         }
         refuseIfDue();
     }
 
     void refuseIfDue() {
-        if (refusal != null && !isLoading) {
-            refusal.run();
+        if (pendingRefusal != null && !isLoading) {
+            pendingRefusal.run();
         }
     }
 
@@ -104,16 +105,16 @@ public final class NativeProcess {
     }
 
     /// Returns the address of a C string that lives as long as the process; 0 for null.
-    long constant(String text) {
+    long internString(String text) {
         if (text == null) {
             return 0;
         }
-        return constants.computeIfAbsent(
+        return internedStrings.computeIfAbsent(
                 text,
                 _ -> {
                     int size = text.getBytes(StandardCharsets.UTF_8).length + 1;
                     long address = heap.allocate(size);
-                    NativeHeap.at(address, size).setString(0, text);
+                    NativeHeap.segmentAt(address, size).setString(0, text);
                     return address;
                 });
     }

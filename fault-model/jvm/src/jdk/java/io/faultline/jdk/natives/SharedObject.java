@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 final class SharedObject {
 
     /// The magic number, `ELFCLASS64` and `ELFDATA2LSB`.
-    private static final String IDENTIFICATION = "\177ELF\2\1";
+    private static final String ELF_IDENT = "\177ELF\2\1";
 
     private static final int SHT_DYNSYM = 11;
     private static final int SECTION_SIZE = 64;
@@ -41,7 +41,7 @@ final class SharedObject {
     SharedObject(byte[] bytes) {
         file = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         try {
-            if (text(0).startsWith(IDENTIFICATION)) {
+            if (stringAt(0).startsWith(ELF_IDENT)) {
                 readSections();
             }
         } catch (IndexOutOfBoundsException e) {
@@ -63,14 +63,14 @@ final class SharedObject {
                 int first = (int) file.getLong(section + 24);
                 long end = first + file.getLong(section + 32);
                 for (int at = first + SYMBOL_SIZE; at < end; at += SYMBOL_SIZE) {
-                    var name = text(names + file.getInt(at));
+                    var name = stringAt(names + file.getInt(at));
                     symbols.add(new Symbol(name, at, file.getShort(at + 6) == 0));
                 }
             }
         }
     }
 
-    private String text(int from) {
+    private String stringAt(int from) {
         int end = from;
         while (file.get(end) != 0) {
             end++;

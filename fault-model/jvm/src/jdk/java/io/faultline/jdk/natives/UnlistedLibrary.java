@@ -16,27 +16,28 @@ final class UnlistedLibrary extends RuntimeException {
 
     /// A library that imports one of these almost certainly calls it. Others, such as `fopen`, are
     /// often for diagnostics only.
-    private static final List<String> OBSTACLES =
+    private static final List<String> UNSUPPORTED_IMPORTS =
             List.of("pthread_create", "socket", "epoll_wait", "fork");
 
     /// Null if the library is likely to work once it is listed.
-    private final String obstacle;
+    private final String unsupportedImport;
 
     UnlistedLibrary(List<SharedObject.Import> imports) {
         super(null, null, false, false);
         var names = imports.stream().map(it -> Libc.name(it.name())).toList();
-        obstacle = OBSTACLES.stream().filter(names::contains).findFirst().orElse(null);
+        unsupportedImport =
+                UNSUPPORTED_IMPORTS.stream().filter(names::contains).findFirst().orElse(null);
     }
 
     /// Records the refusal, and returns the error for the program.
-    UnsatisfiedLinkError refusal(String file) {
+    UnsatisfiedLinkError recordRefusal(String file) {
         var stem = STEM.matcher(new File(file).getName());
         var name = stem.matches() ? stem.group(1) : new File(file).getName();
         var why =
-                obstacle == null
+                unsupportedImport == null
                         ? "is not allowed by default; set nativeLibraries: [" + name + "]"
                         : "uses "
-                                + obstacle
+                                + unsupportedImport
                                 + " and so cannot run in virtual time; configure the program to use"
                                 + " a Java implementation instead, or run it on a stock JVM with"
                                 + " 'command: [java, ...]' (experimental)";

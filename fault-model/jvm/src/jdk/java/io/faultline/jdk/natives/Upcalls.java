@@ -18,7 +18,7 @@ import java.util.Map;
 /// so one signature serves every function.
 final class Upcalls {
 
-    static final int ARGUMENTS = 6;
+    static final int ARGUMENT_COUNT = 6;
 
     private static final Map<String, Long> STUBS = new HashMap<>();
 
@@ -28,13 +28,13 @@ final class Upcalls {
     private Upcalls() {}
 
     /// Returns the address of a function of [Libc].
-    static long function(String name) {
-        return of(name, (process, arguments) -> process.call(name, arguments));
+    static long functionAddress(String name) {
+        return stubAddress(name, (process, arguments) -> process.call(name, arguments));
     }
 
     /// Returns the address of a function that ends the run.
-    static long refusal(String name) {
-        return of(
+    static long abortStubAddress(String name) {
+        return stubAddress(
                 name,
                 (_, _) -> {
                     throw new UnsupportedOperationException(
@@ -44,12 +44,13 @@ final class Upcalls {
     }
 
     /// Returns the address of a function, which is created when its name is first used.
-    static long of(String name, Libc.Function function) {
-        return ProgramThreads.outside(() -> STUBS.computeIfAbsent(name, _ -> stub(name, function)));
+    static long stubAddress(String name, Libc.Function function) {
+        return ProgramThreads.outside(
+                () -> STUBS.computeIfAbsent(name, _ -> createStub(name, function)));
     }
 
-    private static long stub(String name, Libc.Function function) {
-        var arguments = new MemoryLayout[ARGUMENTS];
+    private static long createStub(String name, Libc.Function function) {
+        var arguments = new MemoryLayout[ARGUMENT_COUNT];
         Arrays.fill(arguments, ValueLayout.JAVA_LONG);
         var type =
                 MethodType.methodType(long.class, String.class, Libc.Function.class, long[].class);
@@ -58,7 +59,7 @@ final class Upcalls {
             return Linker.nativeLinker()
                     .upcallStub(
                             MethodHandles.insertArguments(enter, 0, name, function)
-                                    .asCollector(long[].class, ARGUMENTS),
+                                    .asCollector(long[].class, ARGUMENT_COUNT),
                             FunctionDescriptor.of(ValueLayout.JAVA_LONG, arguments),
                             Arena.global())
                     .address();

@@ -13,32 +13,34 @@ import static io.faultline.linux.abi.Support.refused;
 public enum Facility implements Feature {
     JOB_CONTROL(
             refused(EINVAL)
-                    .because(
+                    .withReason(
                             "stopping a process with a signal such as `SIGSTOP`; the signal is"
                                     + " dropped")),
-    PSEUDO_TERMINALS(refused(ENOENT).because("opening `/dev/ptmx`")),
-    URGENT_DATA(refused(EINVAL).because("`MSG_OOB`, except for sending over TCP")),
+    PSEUDO_TERMINALS(refused(ENOENT).withReason("opening `/dev/ptmx`")),
+    URGENT_DATA(refused(EINVAL).withReason("`MSG_OOB`, except for sending over TCP")),
     CONTROL_MESSAGES(
             refused(EINVAL)
-                    .because("sending other control data than descriptors and packet information")),
-    OTHER_IP_PROTOCOLS(optional(EPROTONOSUPPORT).because("protocols other than TCP and UDP")),
+                    .withReason(
+                            "sending other control data than descriptors and packet information")),
+    OTHER_IP_PROTOCOLS(optional(EPROTONOSUPPORT).withReason("protocols other than TCP and UDP")),
     OTHER_NETLINK_FAMILIES(fallback(EPROTONOSUPPORT, "the files in `/proc/net`")),
     OTHER_NETLINK_REQUESTS(
-            optional(EOPNOTSUPP).because("requests for routes, neighbours and the like")),
-    OTHER_SHMCTL_COMMANDS(refused(EINVAL).because("commands other than `IPC_RMID` and `IPC_STAT`")),
-    CHANGING_THE_ROOT(refused(EPERM).because("`chroot` by the root user of a container")),
-    DEVICE_NODES(refused(EPERM).because("`mknod` of a device by the root user of a container")),
+            optional(EOPNOTSUPP).withReason("requests for routes, neighbours and the like")),
+    OTHER_SHMCTL_COMMANDS(
+            refused(EINVAL).withReason("commands other than `IPC_RMID` and `IPC_STAT`")),
+    CHANGING_THE_ROOT(refused(EPERM).withReason("`chroot` by the root user of a container")),
+    DEVICE_NODES(refused(EPERM).withReason("`mknod` of a device by the root user of a container")),
     FILE_SYSTEM_IDS(
             refused(EPERM)
-                    .because(
+                    .withReason(
                             "`setfsuid` or `setfsgid` to another id by the root user of a"
                                     + " container")),
     SHARED_PROCESS_STATE(
             refused(EINVAL)
-                    .because("`CLONE_FS`, `CLONE_FILES` or `CLONE_SIGHAND` for a new process")),
+                    .withReason("`CLONE_FS`, `CLONE_FILES` or `CLONE_SIGHAND` for a new process")),
     COUNTING_LOOPS(
             refused(EINVAL)
-                    .because(
+                    .withReason(
                             "a loop that counts while it waits for another thread gives way only"
                                     + " after 20 s of real processor time, and its count differs"
                                     + " between runs"));

@@ -38,7 +38,7 @@ public final class FeatureTable<F extends Feature.Numbered> {
     /// All features, and a last one that stands for the unlisted numbers.
     public List<Feature> rows() {
         var rows = new ArrayList<Feature>(features);
-        rows.add(Feature.of(kind + ":NUMBER", unlisted.because("any other")));
+        rows.add(Feature.of(kind + ":NUMBER", unlisted.withReason("any other")));
         return rows;
     }
 }

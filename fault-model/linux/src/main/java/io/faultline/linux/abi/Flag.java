@@ -153,11 +153,11 @@ public enum Flag implements Feature {
     CLONE_IO(Group.CLONE, 0x8000_0000, refused(EINVAL));
 
     /// For each group, the flags that work.
-    private static final int[] ACCEPTED = new int[Group.values().length];
+    private static final int[] ACCEPTED_BY_GROUP = new int[Group.values().length];
 
     static {
         for (var flag : values()) {
-            ACCEPTED[flag.group.ordinal()] |= flag.support.fails() ? 0 : flag.bit;
+            ACCEPTED_BY_GROUP[flag.group.ordinal()] |= flag.support.fails() ? 0 : flag.bit;
         }
     }
 
@@ -187,8 +187,8 @@ public enum Flag implements Feature {
         /// The first of some flags that makes a call fail.
         ///
         /// @throws ErrnoException for a bit that Linux does not define, unless it ignores it
-        public Optional<Flag> failing(int flags) {
-            int others = flags & ~ACCEPTED[ordinal()];
+        public Optional<Flag> firstFailingFlag(int flags) {
+            int others = flags & ~ACCEPTED_BY_GROUP[ordinal()];
             if (others == 0) {
                 return Optional.empty();
             }

@@ -182,7 +182,7 @@ public enum SocketOption implements Feature.Numbered {
         STRUCTURE
     }
 
-    private record Value(Type type, int initial, int least, int most) {
+    private record Value(Type type, int defaultValue, int min, int max) {
         static final Value FLAG = any(Type.FLAG, 0);
         static final Value ENABLED_FLAG = any(Type.FLAG, 1);
         static final Value INTEGER = any(Type.INTEGER, 0);
@@ -236,19 +236,19 @@ public enum SocketOption implements Feature.Numbered {
         return value.type;
     }
 
-    public int initial() {
-        return value.initial;
+    public int defaultValue() {
+        return value.defaultValue;
     }
 
     /// The value that a socket stores when a program sets the option; empty if Linux answers
     /// `EINVAL`. A hop limit of -1 selects the default, and one of 0 is valid only for multicast.
-    public OptionalInt stored(int wanted) {
-        if (wanted < value.least || wanted > value.most || this == IP_TTL && wanted == 0) {
+    public OptionalInt storedValue(int wanted) {
+        if (wanted < value.min || wanted > value.max || this == IP_TTL && wanted == 0) {
             return OptionalInt.empty();
         }
         if (value.type == Type.FLAG) {
             return OptionalInt.of(wanted == 0 ? 0 : 1);
         }
-        return OptionalInt.of(wanted == -1 && value.least == -1 ? value.initial : wanted);
+        return OptionalInt.of(wanted == -1 && value.min == -1 ? value.defaultValue : wanted);
     }
 }

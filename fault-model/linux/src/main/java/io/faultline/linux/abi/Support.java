@@ -42,7 +42,7 @@ public record Support(Level level, int errno, String note) {
         return new Support(Level.REFUSED, errno, "");
     }
 
-    public Support because(String reason) {
+    public Support withReason(String reason) {
         return new Support(level, errno, reason);
     }
 

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class FlagTest {
     @Test
     void aSimulatedFlagIsAccepted() {
-        assertThat(Flag.Group.RENAME.failing(Flag.RENAME_EXCHANGE.bit())).isEmpty();
+        assertThat(Flag.Group.RENAME.firstFailingFlag(Flag.RENAME_EXCHANGE.bit())).isEmpty();
     }
 
     @Test
     void aFlagThatIsNotSimulatedIsNamed() {
         assertThat(
-                        Flag.Group.RENAME.failing(
+                        Flag.Group.RENAME.firstFailingFlag(
                                 Flag.RENAME_NOREPLACE.bit() | Flag.RENAME_WHITEOUT.bit()))
                 .contains(Flag.RENAME_WHITEOUT);
     }
@@ -26,9 +26,9 @@ class FlagTest {
     void anUndefinedBitFailsOnlyWhereLinuxRejectsIt() {
         int undefined = 1 << 28;
 
-        assertThatThrownBy(() -> Flag.Group.RENAME.failing(undefined))
+        assertThatThrownBy(() -> Flag.Group.RENAME.firstFailingFlag(undefined))
                 .isInstanceOf(ErrnoException.class)
                 .hasMessage("Invalid argument");
-        assertThat(Flag.Group.OPEN.failing(undefined)).isEmpty();
+        assertThat(Flag.Group.OPEN.firstFailingFlag(undefined)).isEmpty();
     }
 }

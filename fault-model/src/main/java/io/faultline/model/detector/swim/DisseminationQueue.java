@@ -11,65 +11,67 @@ import java.util.Optional;
 /// goes first, and ties go to the newest. [RetransmitLimit] decides when an update is dropped.
 public final class DisseminationQueue {
 
-    private final RetransmitLimit interest;
-    private final int members;
+    private final RetransmitLimit retransmitLimit;
+    private final int memberCount;
     private final RandomStream random;
-    private final List<Rumour> all = new ArrayList<>();
-    private long added;
+    private final List<Rumour> pendingUpdates = new ArrayList<>();
+    private long addedCount;
 
     private static final class Rumour {
-        private final MembershipUpdate word;
-        private final long number;
-        private int told;
+        private final MembershipUpdate update;
+        private final long sequenceNumber;
+        private int transmitCount;
 
-        Rumour(MembershipUpdate word, long number) {
-            this.word = word;
-            this.number = number;
+        Rumour(MembershipUpdate update, long sequenceNumber) {
+            this.update = update;
+            this.sequenceNumber = sequenceNumber;
         }
     }
 
     private static final Comparator<Rumour> ORDER =
-            Comparator.<Rumour>comparingInt(rumour -> rumour.told)
-                    .thenComparing(Comparator.comparingLong((Rumour it) -> it.number).reversed());
+            Comparator.<Rumour>comparingInt(rumour -> rumour.transmitCount)
+                    .thenComparing(
+                            Comparator.comparingLong((Rumour it) -> it.sequenceNumber).reversed());
 
-    public DisseminationQueue(RetransmitLimit interest, int members, RandomStream random) {
-        this.interest = interest;
-        this.members = members;
+    public DisseminationQueue(
+            RetransmitLimit retransmitLimit, int memberCount, RandomStream random) {
+        this.retransmitLimit = retransmitLimit;
+        this.memberCount = memberCount;
         this.random = random;
     }
 
     /// Queues an update, replacing any earlier update about the same member.
     public void add(MembershipUpdate word) {
-        all.removeIf(rumour -> rumour.word.member() == word.member());
-        all.add(new Rumour(word, ++added));
+        pendingUpdates.removeIf(rumour -> rumour.update.member() == word.member());
+        pendingUpdates.add(new Rumour(word, ++addedCount));
     }
 
     public boolean isEmpty() {
-        return all.isEmpty();
+        return pendingUpdates.isEmpty();
     }
 
-    public void forget() {
-        all.clear();
+    public void clear() {
+        pendingUpdates.clear();
     }
 
     /// Selects the updates for the next message, and counts them as sent.
     ///
     /// @param most how many updates fit in the message
     /// @param first an update to put first, even if it has left the queue
-    public List<MembershipUpdate> next(int most, Optional<MembershipUpdate> first) {
-        if (all.isEmpty()) {
+    public List<MembershipUpdate> selectUpdates(int most, Optional<MembershipUpdate> first) {
+        if (pendingUpdates.isEmpty()) {
             return first.map(List::of).orElse(List.of());
         }
-        all.sort(ORDER);
+        pendingUpdates.sort(ORDER);
         var words = new ArrayList<MembershipUpdate>();
         first.ifPresent(words::add);
-        var chosen = all.stream().filter(it -> !first.equals(Optional.of(it.word)));
+        var chosen = pendingUpdates.stream().filter(it -> !first.equals(Optional.of(it.update)));
         var told = chosen.limit(most - (long) words.size()).toList();
         for (var rumour : told) {
-            words.add(rumour.word);
-            rumour.told++;
-            if (!interest.lasts(rumour.told, members, random)) {
-                all.remove(rumour);
+            words.add(rumour.update);
+            rumour.transmitCount++;
+            if (!retransmitLimit.shouldRetransmit(rumour.transmitCount, memberCount, random)) {
+                pendingUpdates.remove(rumour);
             }
         }
         return words;

@@ -6,21 +6,21 @@ package io.faultline.model.detector.swim;
 /// Source: Lifeguard's local health multiplier, as in [SuspicionTimeout].
 public final class LocalHealth {
 
-    private final int worst;
+    private final int maxScore;
     private int score;
 
     /// @param levels the number of possible scores; with 1, timeouts are never scaled
     public LocalHealth(int levels) {
-        this.worst = levels - 1;
+        this.maxScore = levels - 1;
     }
 
     /// Adds to the score, within its bounds. A negative value records a success.
-    public void suffer(int times) {
-        score = Math.clamp(score + (long) times, 0, worst);
+    public void adjustScore(int times) {
+        score = Math.clamp(score + (long) times, 0, maxScore);
     }
 
     /// Multiplies a timeout by the score plus one.
-    public long scaled(long nanos) {
+    public long scaleTimeout(long nanos) {
         return nanos * (score + 1);
     }
 

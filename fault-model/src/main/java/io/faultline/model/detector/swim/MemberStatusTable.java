@@ -12,24 +12,24 @@ import java.util.List;
 /// process group membership protocol_, DSN 2002, section 4.2.
 public final class MemberStatusTable {
 
-    private final SwimStatus[] standings;
+    private final SwimStatus[] statuses;
     private final int[] incarnations;
 
     /// @param members the size of the group
     public MemberStatusTable(int members) {
-        this.standings = new SwimStatus[members];
+        this.statuses = new SwimStatus[members];
         this.incarnations = new int[members];
-        forget();
+        reset();
     }
 
     /// Resets every member to alive, at incarnation 0.
-    public void forget() {
-        Arrays.fill(standings, SwimStatus.ALIVE);
+    public void reset() {
+        Arrays.fill(statuses, SwimStatus.ALIVE);
         Arrays.fill(incarnations, 0);
     }
 
-    public SwimStatus standing(int member) {
-        return standings[member];
+    public SwimStatus status(int member) {
+        return statuses[member];
     }
 
     public int incarnation(int member) {
@@ -39,9 +39,9 @@ public final class MemberStatusTable {
     /// Applies a membership update.
     ///
     /// @return whether the update changed the list
-    public boolean hear(MembershipUpdate word) {
+    public boolean applyUpdate(MembershipUpdate word) {
         int member = word.member();
-        var before = standings[member];
+        var before = statuses[member];
         int newer = word.incarnation() - incarnations[member];
         boolean isNew =
                 switch (word.standing()) {
@@ -52,30 +52,29 @@ public final class MemberStatusTable {
                     case DEAD -> before != SwimStatus.DEAD && newer >= 0;
                 };
         if (isNew) {
-            standings[member] = word.standing();
+            statuses[member] = word.standing();
             incarnations[member] = word.incarnation();
         }
         return isNew;
     }
 
     /// Returns an update for each entry that differs from the initial state.
-    public List<MembershipUpdate> words(int by) {
+    public List<MembershipUpdate> toUpdates(int by) {
         var words = new ArrayList<MembershipUpdate>();
-        for (int member = 0; member < standings.length; member++) {
-            if (standings[member] != SwimStatus.ALIVE || incarnations[member] > 0) {
-                words.add(
-                        new MembershipUpdate(member, standings[member], incarnations[member], by));
+        for (int member = 0; member < statuses.length; member++) {
+            if (statuses[member] != SwimStatus.ALIVE || incarnations[member] > 0) {
+                words.add(new MembershipUpdate(member, statuses[member], incarnations[member], by));
             }
         }
         return words;
     }
 
     /// Returns the other members that are not considered dead, in ascending order.
-    public int[] others(int self) {
-        var others = new int[standings.length];
+    public int[] otherLiveMembers(int self) {
+        var others = new int[statuses.length];
         int count = 0;
-        for (int member = 0; member < standings.length; member++) {
-            if (member != self && standings[member] != SwimStatus.DEAD) {
+        for (int member = 0; member < statuses.length; member++) {
+            if (member != self && statuses[member] != SwimStatus.DEAD) {
                 others[count++] = member;
             }
         }

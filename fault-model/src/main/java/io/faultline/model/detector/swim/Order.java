@@ -23,17 +23,17 @@ public enum Order {
         /// Returns the next member to probe, or -1 if there is none.
         public int next(MemberStatusTable roster, int self) {
             if (Order.this == RANDOM) {
-                var others = roster.others(self);
+                var others = roster.otherLiveMembers(self);
                 return others.length == 0 ? -1 : others[random.nextInt(others.length)];
             }
             for (int round = 0; round < 2; round++) {
                 while (next < list.length) {
                     int member = list[next++];
-                    if (roster.standing(member) != SwimStatus.DEAD) {
+                    if (roster.status(member) != SwimStatus.DEAD) {
                         return member;
                     }
                 }
-                list = shuffled(roster.others(self));
+                list = shuffled(roster.otherLiveMembers(self));
                 next = 0;
             }
             return -1;

@@ -10,5 +10,5 @@ public interface RetransmitLimit {
     ///
     /// @param told how many times the update has been sent
     /// @param members the size of the group
-    boolean lasts(int told, int members, RandomStream random);
+    boolean shouldRetransmit(int told, int members, RandomStream random);
 }

@@ -7,27 +7,29 @@ import java.util.Set;
 /// confirmation shortens the timeout (see [SuspicionTimeout]).
 public final class Suspicion {
 
-    private final SuspicionTimeout time;
+    private final SuspicionTimeout timeout;
     private final long since;
-    private final Set<Integer> others = new HashSet<>(); // never iterated
-    private final int first;
+    private final Set<Integer> confirmers = new HashSet<>(); // never iterated
+    private final int firstAccuser;
 
-    /// @param first the member that raised the suspicion
-    public Suspicion(SuspicionTimeout time, long since, int first) {
-        this.time = time;
+    /// @param firstAccuser the member that raised the suspicion
+    public Suspicion(SuspicionTimeout timeout, long since, int firstAccuser) {
+        this.timeout = timeout;
         this.since = since;
-        this.first = first;
+        this.firstAccuser = firstAccuser;
     }
 
     /// Records an independent confirmation by another member.
     ///
     /// @return whether the confirmation was new and still needed
     public boolean confirm(int by) {
-        return others.size() < time.needed() && by != first && others.add(by);
+        return confirmers.size() < timeout.requiredConfirmations()
+                && by != firstAccuser
+                && confirmers.add(by);
     }
 
     /// Returns the nanoseconds left until the suspect is declared dead.
-    public long remaining(long now) {
-        return Math.max(0, time.remaining(others.size(), now - since));
+    public long remainingNanos(long now) {
+        return Math.max(0, timeout.remainingNanos(confirmers.size(), now - since));
     }
 }

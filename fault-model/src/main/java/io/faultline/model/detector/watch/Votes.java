@@ -66,7 +66,7 @@ public record Votes(
     ///
     /// @param cast the send time, on the watcher's clock
     /// @param now the arrival time, on the receiver's clock
-    public long left(long cast, long now) {
+    public long remainingValidityNanos(long cast, long now) {
         return switch (clock) {
             case RECEIVER -> valid.toNanos();
             case WATCHER -> cast + valid.toNanos() - now;

@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
 final class CpuProfile {
 
     /// Further kinds count as unknown.
-    private static final int MOST_KINDS = 100;
+    private static final int MAX_KINDS = 100;
 
     /// How many of the latest requests of a kind are kept.
-    private static final int MOST_SAMPLES = 4096;
+    private static final int MAX_SAMPLES = 4096;
 
     private final Map<String, Series> kinds = new LinkedHashMap<>();
-    private int starts;
+    private int startCount;
     private long startTime;
 
     /// Null until the first request after a start.
@@ -29,7 +29,7 @@ final class CpuProfile {
         private long charged;
 
         void begin(long cost) {
-            if (count == samples.length && count < MOST_SAMPLES) {
+            if (count == samples.length && count < MAX_SAMPLES) {
                 samples = Arrays.copyOf(samples, 2 * count);
             }
             samples[count++ % samples.length] = 0;
@@ -59,12 +59,12 @@ final class CpuProfile {
     }
 
     void start() {
-        starts++;
+        startCount++;
         current = null;
     }
 
-    void request(String kind, long cost) {
-        var key = kinds.size() < MOST_KINDS || kinds.containsKey(kind) ? kind : "";
+    void beginRequest(String kind, long cost) {
+        var key = kinds.size() < MAX_KINDS || kinds.containsKey(kind) ? kind : "";
         current = kinds.computeIfAbsent(key, _ -> new Series());
         current.begin(cost);
     }
@@ -72,7 +72,7 @@ final class CpuProfile {
     void add(long nanos) {
         if (current != null) {
             current.add(nanos);
-        } else if (starts == 1) {
+        } else if (startCount == 1) {
             startTime += nanos;
         }
     }

@@ -31,10 +31,10 @@ public record CpuSettings(
                             + " the longest match applies")
                 Map<String, Duration> requests) {
 
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_COST = Duration.ofHours(1);
 
     /// Computation takes no time.
-    public static final CpuSettings FREE =
+    public static final CpuSettings ZERO_COST =
             new CpuSettings(1, Duration.ZERO, Duration.ZERO, Map.of());
 
     public CpuSettings {
@@ -51,7 +51,7 @@ public record CpuSettings(
 
     private static void checkCost(String name, Duration cost) {
         Require.notNegative(name, cost);
-        if (cost.compareTo(LONGEST) > 0) {
+        if (cost.compareTo(MAX_COST) > 0) {
             throw new IllegalArgumentException(
                     "%s must be at most 1h; got %ss".formatted(name, cost.toSeconds()));
         }
@@ -60,7 +60,7 @@ public record CpuSettings(
     /// The key of `requests` that applies to a request.
     Optional<String> prefixOf(ServedRequest served) {
         return requests.keySet().stream()
-                .filter(it -> served.match(it) >= 0)
-                .max(Comparator.comparingInt(served::match).thenComparingInt(String::length));
+                .filter(it -> served.matchLength(it) >= 0)
+                .max(Comparator.comparingInt(served::matchLength).thenComparingInt(String::length));
     }
 }

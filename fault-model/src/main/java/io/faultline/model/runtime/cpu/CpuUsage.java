@@ -17,7 +17,7 @@ public record CpuUsage(String host, long start, List<Requests> requests, List<St
     public record Requests(String kind, int count, long mean, long median, long charged) {
 
         /// Those of two hosts together, with weighted averages.
-        public Requests and(Requests other) {
+        public Requests merge(Requests other) {
             int all = count + other.count;
             return new Requests(
                     kind,

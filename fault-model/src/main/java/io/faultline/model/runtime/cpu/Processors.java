@@ -25,7 +25,7 @@ public final class Processors {
     private final CpuSettings settings;
     private final Runnable postCompletion;
     private final CpuProfile profile = new CpuProfile();
-    private final Set<String> matched = new HashSet<>(); // looked up, never iterated
+    private final Set<String> matchedPrefixes = new HashSet<>(); // looked up, never iterated
     private final Queue<Job> jobs =
             new PriorityQueue<>(Comparator.comparingDouble(Job::end).thenComparing(Job::number));
 
@@ -33,11 +33,11 @@ public final class Processors {
     private double progress;
 
     /// The reading of the clock when that was last updated.
-    private long updated;
+    private long lastUpdatedAt;
 
-    private long submitted;
+    private long submittedJobs;
     private Optional<Timer> timer = Optional.empty();
-    private long owed;
+    private long owedNanos;
 
     /// 1 if a wake-up has paid the overhead of a slow node, and no request has used it yet; -1 if a
     /// request waits for such a wake-up.
@@ -56,17 +56,17 @@ public final class Processors {
 
     /// The program starts, and its first thread owes the cost of that.
     public void chargeStart() {
-        owed = settings.start().toNanos();
+        owedNanos = settings.start().toNanos();
         profile.start();
     }
 
     /// The running thread has read a request.
     public void charge(ServedRequest request) {
         var prefix = settings.prefixOf(request);
-        prefix.ifPresent(matched::add);
+        prefix.ifPresent(matchedPrefixes::add);
         long cost = prefix.map(settings.requests()::get).orElse(settings.request()).toNanos();
-        owed += cost;
-        profile.request(request.kind(), cost);
+        owedNanos += cost;
+        profile.beginRequest(request.kind(), cost);
         if (host.laboursOverMessages()) {
             chargeOverhead();
         }
@@ -78,19 +78,19 @@ public final class Processors {
         if (paidOverheads < 0) {
             host.enqueue(0);
         } else if (--paidOverheads < 0) {
-            owed = Math.max(owed, 1);
+            owedNanos = Math.max(owedNanos, 1);
         }
     }
 
     /// A thread pays the overhead of a slow node before it runs.
-    public void overheadPaid() {
+    public void recordOverheadPaid() {
         paidOverheads = Math.min(1, paidOverheads + 1);
     }
 
     /// Returns the nanoseconds of work that the running thread owes, and clears them.
-    public long takeOwed() {
-        long nanos = owed;
-        owed = 0;
+    public long takeOwedNanos() {
+        long nanos = owedNanos;
+        owedNanos = 0;
         return nanos;
     }
 
@@ -100,7 +100,7 @@ public final class Processors {
     /// @return ends the work at once, for a thread that has been killed
     public Runnable run(long nanos, Runnable completed) {
         update();
-        var job = new Job(progress + nanos, submitted++, completed);
+        var job = new Job(progress + nanos, submittedJobs++, completed);
         jobs.add(job);
         schedule();
         return () -> {
@@ -124,30 +124,34 @@ public final class Processors {
     /// The program has ended, and its work with it.
     public void clear() {
         jobs.clear();
-        owed = 0;
+        owedNanos = 0;
         schedule();
     }
 
-    private double share() {
+    private double coreSharePerJob() {
         return Math.min(1, (double) settings.cores() / Math.max(1, jobs.size()));
     }
 
     private void update() {
         long now = clock.read();
-        progress = jobs.isEmpty() ? 0 : progress + (now - updated) * share();
-        updated = now;
+        progress = jobs.isEmpty() ? 0 : progress + (now - lastUpdatedAt) * coreSharePerJob();
+        lastUpdatedAt = now;
     }
 
     private void schedule() {
         timer.ifPresent(Timer::cancel);
         timer =
                 Optional.ofNullable(jobs.peek())
-                        .map(next -> (long) Math.ceil(Math.max(0, next.end - progress) / share()))
+                        .map(next ->
+                                (long)
+                                        Math.ceil(
+                                                Math.max(0, next.end - progress)
+                                                        / coreSharePerJob()))
                         .map(nanos -> clock.after(nanos, postCompletion));
     }
 
     /// Records the real processor time of a step, which has no effect on the run.
-    public void measured(long nanos) {
+    public void recordRealCpuTime(long nanos) {
         profile.add(nanos);
     }
 
@@ -156,6 +160,8 @@ public final class Processors {
                 host.id().name(),
                 profile.startTime(),
                 profile.kinds(),
-                settings.requests().keySet().stream().filter(it -> !matched.contains(it)).toList());
+                settings.requests().keySet().stream()
+                        .filter(it -> !matchedPrefixes.contains(it))
+                        .toList());
     }
 }

@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 public final class CrashObserver implements ProcessObserver {
 
     /// The signals that report an error of the process itself, by their numbers in `signal(7)`.
-    private static final Map<Integer, String> FATAL =
+    private static final Map<Integer, String> FATAL_SIGNALS =
             Map.of(
                     4, "SIGILL", 5, "SIGTRAP", 6, "SIGABRT", 7, "SIGBUS", 8, "SIGFPE", 11,
                     "SIGSEGV", 31, "SIGSYS");
 
-    private static final int SIGNALLED = 128;
+    private static final int SIGNAL_EXIT_CODE_BASE = 128;
 
     /// A child that exits sooner, in nanoseconds, may be a probe whose exit code is its result.
     private static final long WORKER_LIFETIME = 1_000_000_000;
@@ -32,7 +32,7 @@ public final class CrashObserver implements ProcessObserver {
     private final String executable;
     private final LanguageRuntime runtime;
     private final Host host;
-    private final long started = Kronos.currentTime();
+    private final long startedAt = Kronos.currentTime();
     private final CrashReader reader;
     private byte[] lastError = {};
     private boolean hasOpenedSocket;
@@ -41,7 +41,7 @@ public final class CrashObserver implements ProcessObserver {
     public interface Host {
 
         /// Adds to the executables that the host has run.
-        void ran(Executables executables);
+        void recordExecutables(Executables executables);
 
         /// Whether its program has been asked to stop.
         boolean isStopping();
@@ -51,7 +51,7 @@ public final class CrashObserver implements ProcessObserver {
     public CrashObserver(String name, Path file, Host host) {
         this(name, LanguageRuntime.of(name, file), host);
         if (runtime != LanguageRuntime.OTHER) {
-            host.ran(new Executables(Set.of(runtime), Set.of()));
+            host.recordExecutables(new Executables(Set.of(runtime), Set.of()));
         }
     }
 
@@ -63,14 +63,14 @@ public final class CrashObserver implements ProcessObserver {
     }
 
     @Override
-    public ProcessObserver forked() {
+    public ProcessObserver onFork() {
         var child = new CrashObserver(executable, runtime, host);
         child.hasOpenedSocket = hasOpenedSocket;
         return child;
     }
 
     @Override
-    public void wrote(byte[] text, boolean isError) {
+    public void onOutput(byte[] text, boolean isError) {
         if (runtime != LanguageRuntime.OTHER) {
             reader.read(new String(text, StandardCharsets.UTF_8), isError);
         }
@@ -80,40 +80,40 @@ public final class CrashObserver implements ProcessObserver {
     }
 
     @Override
-    public void openedSocket() {
+    public void onSocketOpened() {
         if (runtime == LanguageRuntime.OTHER && !hasOpenedSocket) {
-            host.ran(new Executables(Set.of(), Set.of(executable)));
+            host.recordExecutables(new Executables(Set.of(), Set.of(executable)));
         }
         hasOpenedSocket = true;
     }
 
     @Override
-    public void exited(int code, boolean isFirst) {
+    public void onExit(int code, boolean isFirst) {
         if (code == 0) {
             return;
         }
-        reader.failed(code);
+        reader.onProcessFailed(code);
         boolean isWorker =
                 runtime != LanguageRuntime.OTHER
                         && hasOpenedSocket
-                        && Kronos.currentTime() - started >= WORKER_LIFETIME;
+                        && Kronos.currentTime() - startedAt >= WORKER_LIFETIME;
         if (isWorker && !isFirst && !host.isStopping()) {
             Kronos.observe(new ProcessCrashed(executable, "exit code " + code));
         }
     }
 
     @Override
-    public void killed(int signal) {
-        if (!FATAL.containsKey(signal)) {
+    public void onKilled(int signal) {
+        if (!FATAL_SIGNALS.containsKey(signal)) {
             return;
         }
-        reader.failed(SIGNALLED + signal);
+        reader.onProcessFailed(SIGNAL_EXIT_CODE_BASE + signal);
         new String(lastError, StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> C_ASSERTION.matcher(line).find())
                 .findFirst()
                 .map(line -> new CrashReport(CrashReport.MAIN_THREAD, line, List.of(), true))
                 .ifPresent(report -> Kronos.observe(report.observation()));
-        Kronos.observe(new ProcessCrashed(executable, FATAL.get(signal)));
+        Kronos.observe(new ProcessCrashed(executable, FATAL_SIGNALS.get(signal)));
     }
 }

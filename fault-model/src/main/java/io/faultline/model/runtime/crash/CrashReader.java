@@ -5,7 +5,7 @@ package io.faultline.model.runtime.crash;
 interface CrashReader {
 
     /// The most frames that a report keeps.
-    int MOST_FRAMES = 100;
+    int MAX_FRAMES = 100;
 
     /// Reads the text of one `write` call, which may begin or end within a line.
     void read(String text, boolean isError);
@@ -13,5 +13,5 @@ interface CrashReader {
     /// The process has exited with an error, or a signal has ended it.
     ///
     /// @param code as a shell reports it
-    default void failed(int code) {}
+    default void onProcessFailed(int code) {}
 }

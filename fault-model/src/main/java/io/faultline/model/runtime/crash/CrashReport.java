@@ -15,14 +15,14 @@ record CrashReport(String thread, String exception, List<String> frames, boolean
 
     static final String MAIN_THREAD = "main";
 
-    private static final int LONGEST_EXCEPTION = 1000;
+    private static final int MAX_EXCEPTION_LENGTH = 1000;
 
     /// The observation, whose stack trace has the same form as that of a Java program.
     ProgramObserved observation() {
         var stack = frames.stream().map(it -> "\tat " + it).collect(Collectors.joining("\n"));
         var text =
-                exception.length() > LONGEST_EXCEPTION
-                        ? exception.substring(0, LONGEST_EXCEPTION) + "…"
+                exception.length() > MAX_EXCEPTION_LENGTH
+                        ? exception.substring(0, MAX_EXCEPTION_LENGTH) + "…"
                         : exception;
         return isAssertion
                 ? new AssertionFailed(thread, text, stack)

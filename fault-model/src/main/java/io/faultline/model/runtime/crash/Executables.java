@@ -15,7 +15,7 @@ public record Executables(Set<LanguageRuntime> runtimes, Set<String> unrecognise
     public static final Executables NONE = new Executables(Set.of(), Set.of());
 
     /// Those of both.
-    public Executables and(Executables other) {
+    public Executables merge(Executables other) {
         return new Executables(
                 union(runtimes, other.runtimes), union(unrecognised, other.unrecognised));
     }

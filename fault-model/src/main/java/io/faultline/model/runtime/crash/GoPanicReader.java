@@ -21,16 +21,16 @@ final class GoPanicReader implements CrashReader {
     /// The exit code of a panic, and that of `GOTRACEBACK=crash`, which raises `SIGABRT`.
     private static final Set<Integer> EXIT_CODES = Set.of(2, 134);
 
-    private final Consumer<CrashReport> found;
-    private final WrittenLines lines = new WrittenLines(line -> line(line.text()));
+    private final Consumer<CrashReport> onReport;
+    private final WrittenLines lines = new WrittenLines(line -> readLine(line.text()));
     private final List<String> frames = new ArrayList<>();
     private String header = "";
     private String goroutine = "";
     private String function = "";
     private boolean isInStack;
 
-    GoPanicReader(Consumer<CrashReport> found) {
-        this.found = found;
+    GoPanicReader(Consumer<CrashReport> onReport) {
+        this.onReport = onReport;
     }
 
     @Override
@@ -40,7 +40,7 @@ final class GoPanicReader implements CrashReader {
         }
     }
 
-    private void line(String line) {
+    private void readLine(String line) {
         var first = GOROUTINE.matcher(line);
         if (HEADER.matcher(line).matches()) {
             header = line;
@@ -49,7 +49,7 @@ final class GoPanicReader implements CrashReader {
         } else if (!header.isEmpty() && goroutine.isEmpty() && first.matches()) {
             goroutine = first.group(1);
             isInStack = true;
-        } else if (line.isEmpty() || frames.size() == MOST_FRAMES) {
+        } else if (line.isEmpty() || frames.size() == MAX_FRAMES) {
             isInStack = false;
         } else if (isInStack && line.startsWith("\t")) {
             frames.add("%s (%s)".formatted(function, line.strip().split(" \\+0x", 2)[0]));
@@ -63,9 +63,9 @@ final class GoPanicReader implements CrashReader {
     }
 
     @Override
-    public void failed(int code) {
+    public void onProcessFailed(int code) {
         if (!header.isEmpty() && EXIT_CODES.contains(code)) {
-            found.accept(
+            onReport.accept(
                     new CrashReport(
                             goroutine.isEmpty() ? CrashReport.MAIN_THREAD : goroutine,
                             header,

@@ -16,13 +16,13 @@ final class NodeCrashReader implements CrashReader {
     private static final Pattern ASSERTION =
             Pattern.compile("AssertionError \\[ERR_ASSERTION]: .*|(?m:^Assertion failed(: .*)?$)");
 
-    private final Consumer<CrashReport> found;
+    private final Consumer<CrashReport> onReport;
 
     /// The last write to standard error. Node.js writes a report at once, and then its version.
-    private String last = "";
+    private String lastErrorWrite = "";
 
-    NodeCrashReader(Consumer<CrashReport> found) {
-        this.found = found;
+    NodeCrashReader(Consumer<CrashReport> onReport) {
+        this.onReport = onReport;
     }
 
     @Override
@@ -33,41 +33,41 @@ final class NodeCrashReader implements CrashReader {
         }
         var assertion = ASSERTION.matcher(text);
         if (text.contains("Assertion") && assertion.find()) {
-            found.accept(
+            onReport.accept(
                     new CrashReport(
                             CrashReport.MAIN_THREAD,
                             assertion.group(),
                             frames(text.substring(assertion.end())),
                             true));
-            last = "";
+            lastErrorWrite = "";
         } else if (isError && !text.isBlank() && !text.startsWith("(Use `node --trace-uncaught")) {
-            last = text;
+            lastErrorWrite = text;
         }
     }
 
     /// Earlier versions print no version line.
     @Override
-    public void failed(int code) {
-        if (CARET.matcher(last).find()) {
+    public void onProcessFailed(int code) {
+        if (CARET.matcher(lastErrorWrite).find()) {
             reportLast();
         }
     }
 
     private void reportLast() {
-        var caret = CARET.matcher(last);
-        var error = caret.find() ? last.substring(caret.end()) : last;
+        var caret = CARET.matcher(lastErrorWrite);
+        var error = caret.find() ? lastErrorWrite.substring(caret.end()) : lastErrorWrite;
         error.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .findFirst()
                 .ifPresent(line ->
-                        found.accept(
+                        onReport.accept(
                                 new CrashReport(
                                         CrashReport.MAIN_THREAD,
                                         line,
                                         frames(error),
                                         line.startsWith("AssertionError"))));
-        last = "";
+        lastErrorWrite = "";
     }
 
     /// The first stack trace in a text. An error's properties follow its last frame, in braces.
@@ -76,7 +76,7 @@ final class NodeCrashReader implements CrashReader {
                 .map(String::strip)
                 .dropWhile(line -> !line.startsWith("at "))
                 .takeWhile(line -> line.startsWith("at "))
-                .limit(MOST_FRAMES)
+                .limit(MAX_FRAMES)
                 .map(line ->
                         line.substring(
                                 "at ".length(), line.length() - (line.endsWith(" {") ? 2 : 0)))

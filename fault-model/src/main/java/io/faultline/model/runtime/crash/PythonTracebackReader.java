@@ -28,9 +28,9 @@ final class PythonTracebackReader implements CrashReader {
     private static final Set<String> MAIN_ROOTS = Set.of("<module>", "_run_module_as_main");
 
     /// The nanoseconds within which the interpreter exits after it has printed an exception.
-    private static final long SHUTDOWN = 1_000_000_000;
+    private static final long MAX_SHUTDOWN_NANOS = 1_000_000_000;
 
-    private final Consumer<CrashReport> found;
+    private final Consumer<CrashReport> onReport;
     private final LongSupplier clock;
     private final Parser out = new Parser(false);
     private final Parser err = new Parser(true);
@@ -40,8 +40,8 @@ final class PythonTracebackReader implements CrashReader {
 
     private long suspectedAt;
 
-    PythonTracebackReader(Consumer<CrashReport> found, LongSupplier clock) {
-        this.found = found;
+    PythonTracebackReader(Consumer<CrashReport> onReport, LongSupplier clock) {
+        this.onReport = onReport;
         this.clock = clock;
     }
 
@@ -51,16 +51,16 @@ final class PythonTracebackReader implements CrashReader {
     }
 
     @Override
-    public void failed(int code) {
+    public void onProcessFailed(int code) {
         suspected
-                .filter(_ -> code == 1 && clock.getAsLong() - suspectedAt <= SHUTDOWN)
-                .ifPresent(found);
+                .filter(_ -> code == 1 && clock.getAsLong() - suspectedAt <= MAX_SHUTDOWN_NANOS)
+                .ifPresent(onReport);
     }
 
     /// Follows the lines of one output stream.
     private final class Parser {
 
-        private final WrittenLines lines = new WrittenLines(this::line);
+        private final WrittenLines lines = new WrittenLines(this::readLine);
         private final boolean isError;
         private final Deque<String> frames = new ArrayDeque<>();
         private String thread = "";
@@ -74,7 +74,7 @@ final class PythonTracebackReader implements CrashReader {
             this.isError = isError;
         }
 
-        private void line(WrittenLines.Line written) {
+        private void readLine(WrittenLines.Line written) {
             var line =
                     written.text().startsWith(" ")
                             ? MARGIN.matcher(written.text()).replaceFirst("")
@@ -88,20 +88,20 @@ final class PythonTracebackReader implements CrashReader {
                 var name = THREAD.matcher(line);
                 thread = name.matches() ? name.group(1) : thread;
             } else if (line.startsWith(" ")) {
-                frame(line);
+                readFrame(line);
             } else if (!line.isEmpty()) {
                 isInTraceback = false;
-                exception(line, written.isFragmented());
+                readException(line, written.isFragmented());
             }
         }
 
-        private void frame(String line) {
+        private void readFrame(String line) {
             var frame = FRAME.matcher(line);
             if (frame.matches()) {
                 root = root.isEmpty() ? frame.group(3) : root;
                 frames.addFirst(
                         "%s (%s:%s)".formatted(frame.group(3), frame.group(1), frame.group(2)));
-                if (frames.size() > MOST_FRAMES) {
+                if (frames.size() > MAX_FRAMES) {
                     frames.removeLast();
                 }
             }
@@ -109,7 +109,7 @@ final class PythonTracebackReader implements CrashReader {
 
         /// @param isFragmented only the interpreter itself, up to Python 3.12, writes the type and
         ///   the message of an exception separately
-        private void exception(String line, boolean isFragmented) {
+        private void readException(String line, boolean isFragmented) {
             boolean isOfThread = isError && THREAD_ROOTS.contains(root) && !thread.isEmpty();
             boolean isOfMain = !isLogged && MAIN_ROOTS.contains(root);
             boolean isAssertion = "AssertionError".equals(line.split(":", 2)[0]);
@@ -120,7 +120,7 @@ final class PythonTracebackReader implements CrashReader {
                             List.copyOf(frames),
                             isAssertion);
             if (isAssertion || isOfThread || isOfMain && isFragmented) {
-                found.accept(report);
+                onReport.accept(report);
                 thread = isOfThread ? "" : thread;
             } else if (isOfMain) {
                 suspected = Optional.of(report);

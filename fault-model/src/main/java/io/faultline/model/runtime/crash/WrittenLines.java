@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 final class WrittenLines {
 
     /// The rest of a longer line is dropped.
-    private static final int LONGEST = 4096;
+    private static final int MAX_LINE_LENGTH = 4096;
 
     /// @param beginsWrite whether a write began with it
     /// @param isFragmented whether it took more than one write
@@ -29,7 +29,8 @@ final class WrittenLines {
             beginsWrite = isFragmented ? beginsWrite : from == 0;
             pending =
                     pending.concat(
-                            text.substring(from, Math.min(to, from + LONGEST - pending.length())));
+                            text.substring(
+                                    from, Math.min(to, from + MAX_LINE_LENGTH - pending.length())));
             if (end >= 0) {
                 reader.accept(new Line(pending, beginsWrite, isFragmented));
                 pending = "";

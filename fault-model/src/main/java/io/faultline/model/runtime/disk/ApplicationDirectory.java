@@ -58,7 +58,7 @@ final class ApplicationDirectory {
     /// Returns the real path of a file; null if the name is outside the application's directories.
     ///
     /// @param whole an absolute and normalized name
-    String real(String whole) {
+    String realPath(String whole) {
         if (mounts.isEmpty() || !isIn(HOME, whole)) {
             return null;
         }
@@ -71,29 +71,29 @@ final class ApplicationDirectory {
         var candidates = mounts.stream().filter(mount -> mount.name.equals(name)).toList();
         for (var mount : candidates) {
             if (new File(mount.real + first).exists()) {
-                return isShown(mount, rest) ? mount.real + rest : root + rest;
+                return isVisible(mount, rest) ? mount.real + rest : root + rest;
             }
         }
         return candidates.isEmpty() ? null : root + rest;
     }
 
     /// Hidden files are not shown, nor what a symbolic link reaches outside the directory.
-    private static boolean isShown(Mount mount, String rest) {
+    private static boolean isVisible(Mount mount, String rest) {
         return !rest.contains("/.") && isIn(mount.real, FileTree.canonical(mount.real + rest));
     }
 
     /// Returns the name under which the program sees a real file outside its root.
-    String seen(String real) {
+    String visiblePath(String real) {
         var jvm = GuestJvm.here();
-        return jvm == null ? name(real) : jvm.outside(() -> name(real));
+        return jvm == null ? mountedName(real) : jvm.outside(() -> mountedName(real));
     }
 
-    private String name(String real) {
+    private String mountedName(String real) {
         for (var mount : mounts) {
             if (isIn(mount.real, real)) {
                 var name = mount.name + real.substring(mount.real.length());
-                var listed = libraries.real(name);
-                if (real.equals(listed == null ? real(name) : FileTree.canonical(listed))) {
+                var listed = libraries.realPath(name);
+                if (real.equals(listed == null ? realPath(name) : FileTree.canonical(listed))) {
                     return name;
                 }
             }

@@ -45,7 +45,7 @@ final class ClassPathJars {
                 var jar = pending.remove();
                 if (isJar(jar) && found.add(jar)) {
                     pending.add(FileTree.canonical(jar));
-                    addNamed(Path.of(jar), pending);
+                    addManifestEntries(Path.of(jar), pending);
                 }
             }
             all = found;
@@ -53,7 +53,7 @@ final class ClassPathJars {
         return all;
     }
 
-    private static void addNamed(Path jar, Collection<String> named) {
+    private static void addManifestEntries(Path jar, Collection<String> named) {
         for (var urls = new StringTokenizer(classPath(jar)); urls.hasMoreTokens(); ) {
             named.add(resolve(jar, urls.nextToken()));
         }

@@ -12,28 +12,28 @@ import io.faultline.model.cluster.PlannedCrashes;
 final class CrashPoints {
 
     /// The longest stall, in nanoseconds.
-    private static final long LONGEST = 1_000_000_000;
+    private static final long MAX_STALL_NANOS = 1_000_000_000;
 
     /// A stall takes at most the last quarter of a process's life, so that start-up can finish.
-    private static final int FRACTION = 4;
+    private static final int LIFETIME_DIVISOR = 4;
 
     /// Up to 2^7 calls are skipped. The scale is random, to suit both short and long sequences.
-    private static final int SCALES = 7;
+    private static final int SKIP_SCALE_COUNT = 7;
 
     private static final int NONE = -1;
 
     private final Node host;
     private final PlannedCrashes crashes;
     private final RandomStream random;
-    private long started;
+    private long startedAt;
 
     /// The time of the crash for which a call has been chosen.
-    private long crash = NONE;
+    private long crashTime = NONE;
 
     private int callsToSkip = NONE;
 
     /// Whether the next call stalls, because a crash has been aimed at the one before.
-    private boolean isAimed;
+    private boolean stallsNextCall;
 
     CrashPoints(Node host, PlannedCrashes crashes, RandomStream random) {
         this.host = host;
@@ -42,30 +42,32 @@ final class CrashPoints {
     }
 
     void processStarted(long now) {
-        started = now;
-        isAimed = false;
+        startedAt = now;
+        stallsNextCall = false;
     }
 
     /// If the call that was just observed has triggered an immediate crash, no further call of the
     /// same step may complete.
     void callObserved(long now) {
-        isAimed |= crashes.next(host, now - 1, 1).isPresent();
+        stallsNextCall |= crashes.nextCrashTime(host, now - 1, 1).isPresent();
     }
 
     /// Counts a file call. Once the chosen call is reached, this holds until one [stalls][#stall].
     boolean isDue(long now) {
-        if (isAimed) {
+        if (stallsNextCall) {
             return true;
         }
-        long horizon = Math.min(LONGEST, (now - started) / (FRACTION - 1));
-        var next = crashes.next(host, now, horizon);
+        long horizon = Math.min(MAX_STALL_NANOS, (now - startedAt) / (LIFETIME_DIVISOR - 1));
+        var next = crashes.nextCrashTime(host, now, horizon);
         if (next.isEmpty()) {
             return false;
         }
-        if (next.getAsLong() != crash) {
-            crash = next.getAsLong();
+        if (next.getAsLong() != crashTime) {
+            crashTime = next.getAsLong();
             callsToSkip =
-                    random.nextInt(2) == 0 ? NONE : random.nextInt(2 << random.nextInt(SCALES));
+                    random.nextInt(2) == 0
+                            ? NONE
+                            : random.nextInt(2 << random.nextInt(SKIP_SCALE_COUNT));
         }
         if (callsToSkip > 0) {
             callsToSkip--;
@@ -76,11 +78,11 @@ final class CrashPoints {
 
     /// @return the time until which the call stalls
     long stall(long now) {
-        if (isAimed) {
-            isAimed = false;
+        if (stallsNextCall) {
+            stallsNextCall = false;
             return now;
         }
         callsToSkip = NONE;
-        return crash;
+        return crashTime;
     }
 }

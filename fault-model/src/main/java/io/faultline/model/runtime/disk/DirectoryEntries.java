@@ -35,7 +35,7 @@ final class DirectoryEntries {
     /// How many links each file has in the attic; looked up, never iterated.
     private final Map<Inode, Integer> hiddenLinks = new HashMap<>();
 
-    private long atticNames;
+    private long atticNameCounter;
 
     /// The result of `lstat` for an entry.
     private record Status(
@@ -80,11 +80,11 @@ final class DirectoryEntries {
     }
 
     private Slot atticSlot() {
-        return new Slot(attic, String.valueOf(atticNames++));
+        return new Slot(attic, String.valueOf(atticNameCounter++));
     }
 
     /// The name that the program has for a real path.
-    String name(Path real) {
+    String visiblePath(Path real) {
         return "/" + root.path().relativize(real);
     }
 
@@ -125,8 +125,8 @@ final class DirectoryEntries {
                             move(first, aside, slot(other))),
                     first.isDirectory || second.isDirectory,
                     List.of(
-                            new LostRename(name(one), time, name(other)),
-                            new LostRename(name(other), time, name(one))));
+                            new LostRename(visiblePath(one), time, visiblePath(other)),
+                            new LostRename(visiblePath(other), time, visiblePath(one))));
         });
     }
 
@@ -151,7 +151,7 @@ final class DirectoryEntries {
             this.to = to;
             this.source = source;
             this.removed = removed;
-            this.saved = removed == null ? null : save(to == null ? from : to, removed);
+            this.saved = removed == null ? null : saveToAttic(to == null ? from : to, removed);
         }
 
         /// Whether it has made a new file, and not just a new name.
@@ -173,16 +173,16 @@ final class DirectoryEntries {
             if (saved != null) {
                 var path = to == null ? from : to;
                 moves.add(move(removed, slot(path), saved));
-                report.add(new LostDeletion(name(path), time));
+                report.add(new LostDeletion(visiblePath(path), time));
             }
             if (from == null) {
                 var created = status(to).orElseThrow();
                 hasCreatedInode = created.links == 1;
                 moves.add(move(created, atticSlot(), slot(to)));
-                report.add(new LostCreation(name(to), time));
+                report.add(new LostCreation(visiblePath(to), time));
             } else if (to != null) {
                 moves.add(move(source, slot(from), slot(to)));
-                report.add(new LostRename(name(to), time, name(from)));
+                report.add(new LostRename(visiblePath(to), time, visiblePath(from)));
             }
             return new EntryChange(moves, from != null && to != null && source.isDirectory, report);
         }
@@ -198,7 +198,7 @@ final class DirectoryEntries {
     }
 
     /// Only empty directories can be removed, so a new one can stand in.
-    private Slot save(Path path, Status entry) {
+    private Slot saveToAttic(Path path, Status entry) {
         var slot = atticSlot();
         try {
             if (entry.isDirectory) {
@@ -238,11 +238,12 @@ final class DirectoryEntries {
         return hiddenLinks.getOrDefault(file, 0);
     }
 
-    /// The name of each file by its [key][FileTree#key].
+    /// The name of each file by its [key][FileTree#fileKey].
     Map<Object, String> names() {
         try (var tree = new FileTree(root.path())) {
             var names = new HashMap<Object, String>();
-            tree.entries().forEach((path, it) -> names.putIfAbsent(it.fileKey(), name(path)));
+            tree.entries()
+                    .forEach((path, it) -> names.putIfAbsent(it.fileKey(), visiblePath(path)));
             return names;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -255,8 +256,8 @@ final class DirectoryEntries {
             return;
         }
         try {
-            var locked = FileTree.unlock(root.path());
-            locked.putAll(FileTree.unlock(attic.path()));
+            var locked = FileTree.grantOwnerAccess(root.path());
+            locked.putAll(FileTree.grantOwnerAccess(attic.path()));
             for (var change : changes.reversed()) {
                 for (var move : change.moves().reversed()) {
                     Files.move(
@@ -266,7 +267,7 @@ final class DirectoryEntries {
                     }
                 }
             }
-            FileTree.lock(root.path(), locked);
+            FileTree.restorePermissions(root.path(), locked);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -274,7 +275,7 @@ final class DirectoryEntries {
 
     /// Forgets all operations.
     void clear() {
-        FileTree.empty(attic.path());
+        FileTree.createOrClear(attic.path());
         hiddenLinks.clear();
         root.forgetChildren();
         attic.forgetChildren();

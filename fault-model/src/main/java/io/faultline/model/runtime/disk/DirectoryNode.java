@@ -31,22 +31,22 @@ final class DirectoryNode {
     private final Map<String, DirectoryNode> children = new HashMap<>();
 
     /// Null unless this is the top of a tree.
-    private final Path top;
+    private final Path rootPath;
 
     private Slot slot;
 
-    private DirectoryNode(Path top, Slot slot) {
-        this.top = top;
+    private DirectoryNode(Path rootPath, Slot slot) {
+        this.rootPath = rootPath;
         this.slot = slot;
     }
 
     /// The top of a tree, which never moves.
-    DirectoryNode(Path top) {
-        this(top, null);
+    DirectoryNode(Path rootPath) {
+        this(rootPath, null);
     }
 
     Path path() {
-        return slot == null ? top : slot.path();
+        return slot == null ? rootPath : slot.path();
     }
 
     void moveTo(Slot target) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 ///   changes of each file
 public record DiskLoss(String host, int crash, SimTime time, List<Change> changes, long omitted) {
 
-    private static final String FAILED = " after a failed fsync or writeback";
+    private static final String FAILED_SYNC_SUFFIX = " after a failed fsync or writeback";
 
     public DiskLoss {
         changes = List.copyOf(changes);
@@ -73,7 +73,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
             String data)
             implements Change {
 
-        private static final int SHOWN = 3;
+        private static final int MAX_SHOWN_RANGES = 3;
 
         public LostWrite {
             lost = List.copyOf(lost);
@@ -96,7 +96,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
                             file,
                             isTorn() ? "torn" : "lost",
                             range(offset, length),
-                            syncFailed ? FAILED : "",
+                            syncFailed ? FAILED_SYNC_SUFFIX : "",
                             isTorn() ? ", lost " + lostRanges() : "",
                             switch (filler) {
                                 case NONE -> "";
@@ -108,10 +108,12 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
 
         private String lostRanges() {
             return lost.stream()
-                            .limit(SHOWN)
+                            .limit(MAX_SHOWN_RANGES)
                             .map(ByteRange::toString)
                             .collect(Collectors.joining(", "))
-                    + (lost.size() > SHOWN ? " and %s more".formatted(lost.size() - SHOWN) : "");
+                    + (lost.size() > MAX_SHOWN_RANGES
+                            ? " and %s more".formatted(lost.size() - MAX_SHOWN_RANGES)
+                            : "");
         }
     }
 
@@ -137,7 +139,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
         @Override
         public String toString() {
             return "%s: lost mapped pages, bytes %s%s"
-                    .formatted(file, range(offset, length), syncFailed ? FAILED : "");
+                    .formatted(file, range(offset, length), syncFailed ? FAILED_SYNC_SUFFIX : "");
         }
     }
 

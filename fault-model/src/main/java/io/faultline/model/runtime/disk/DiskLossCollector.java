@@ -16,18 +16,18 @@ import java.util.List;
 final class DiskLossCollector {
 
     /// How many bytes of a write are quoted.
-    static final int QUOTED = 64;
+    static final int MAX_QUOTED_BYTES = 64;
 
     /// The files of a host share this many places in the list.
-    private static final int LISTED = 2_000;
+    private static final int MAX_LISTED_CHANGES = 2_000;
 
     private final List<Change> changes = new ArrayList<>();
-    private final int perFile;
-    private long omitted;
+    private final int maxChangesPerFile;
+    private long omittedChanges;
 
     /// @param files how many files have unsynced changes
     DiskLossCollector(int files) {
-        perFile = Math.max(2, LISTED / Math.max(1, files));
+        maxChangesPerFile = Math.max(2, MAX_LISTED_CHANGES / Math.max(1, files));
     }
 
     /// Adds what one file has lost; of a long list, the first and the last changes.
@@ -37,20 +37,24 @@ final class DiskLossCollector {
             var change = loss.change();
             var time = new SimTime(change.time());
             switch (change.kind()) {
-                case RESIZE -> all.add(new LostResize(file, time, change.size(), change.from()));
-                case WRITE -> all.add(write(file, time, loss));
+                case RESIZE ->
+                        all.add(new LostResize(file, time, change.sizeBefore(), change.from()));
+                case WRITE -> all.add(lostWrite(file, time, loss));
                 case STORES ->
                         loss.lost().forEach(it -> addPages(all, file, it, loss.syncFailed()));
             }
         }
-        if (all.size() > perFile) {
-            omitted += all.size() - perFile;
-            all.subList(perFile / 2, all.size() - (perFile - perFile / 2)).clear();
+        if (all.size() > maxChangesPerFile) {
+            omittedChanges += all.size() - maxChangesPerFile;
+            all.subList(
+                            maxChangesPerFile / 2,
+                            all.size() - (maxChangesPerFile - maxChangesPerFile / 2))
+                    .clear();
         }
         changes.addAll(all);
     }
 
-    private static LostWrite write(String file, SimTime time, FileRollback.Loss loss) {
+    private static LostWrite lostWrite(String file, SimTime time, FileRollback.Loss loss) {
         var change = loss.change();
         long length = change.to() - change.from();
         return new LostWrite(
@@ -61,7 +65,7 @@ final class DiskLossCollector {
                 loss.lost(),
                 loss.filler(),
                 loss.syncFailed(),
-                quoted(change.head(), length));
+                quoted(change.firstBytes(), length));
     }
 
     private static void addPages(List<Change> all, String file, ByteRange lost, boolean failed) {
@@ -77,16 +81,16 @@ final class DiskLossCollector {
     }
 
     void addDirectoryEntries(List<Change> entries) {
-        changes.addAll(0, entries.subList(0, Math.min(entries.size(), LISTED)));
-        omitted += Math.max(0, entries.size() - LISTED);
+        changes.addAll(0, entries.subList(0, Math.min(entries.size(), MAX_LISTED_CHANGES)));
+        omittedChanges += Math.max(0, entries.size() - MAX_LISTED_CHANGES);
     }
 
     List<Change> changes() {
         return changes;
     }
 
-    long omitted() {
-        return omitted;
+    long omittedChanges() {
+        return omittedChanges;
     }
 
     /// @param length of the whole write

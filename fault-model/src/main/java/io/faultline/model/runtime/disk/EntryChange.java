@@ -38,7 +38,7 @@ record EntryChange(List<Move> moves, boolean renamesDirectory, List<DiskLoss.Cha
 
     /// Two operations that share one of these cannot be reordered. All renames of directories do,
     /// since a directory could otherwise end up inside itself.
-    List<Object> conflicts() {
+    List<Object> conflictKeys() {
         var conflicts = new ArrayList<Object>(slots());
         if (renamesDirectory) {
             conflicts.add(DirectoryNode.class);

@@ -7,22 +7,22 @@ import java.util.Optional;
 /// An unsynced write or resize of one file on the simulated disk, with the data needed to undo it
 /// at a power failure.
 ///
-/// @param order its position among all changes on the disk
+/// @param sequence its position among all changes on the disk
 /// @param from the first byte that it changes; for a resize, the new length
 /// @param to the end of these bytes; for a resize, the same as `from`
-/// @param size the length of the file before the change
-/// @param before the bytes that it replaced or cut off, perhaps without holes
-/// @param head the first bytes that a write wrote
+/// @param sizeBefore the length of the file before the change
+/// @param replacedExtents the bytes that it replaced or cut off, perhaps without holes
+/// @param firstBytes the first bytes that a write wrote
 /// @param holes the holes that it wrote into
 record FileChange(
         Kind kind,
-        long order,
+        long sequence,
         long time,
         long from,
         long to,
-        long size,
-        List<Extent> before,
-        byte[] head,
+        long sizeBefore,
+        List<Extent> replacedExtents,
+        byte[] firstBytes,
         Optional<Holes> holes) {
 
     enum Kind {
@@ -40,7 +40,7 @@ record FileChange(
 
     /// Whether it is a write that makes the file longer.
     boolean grows() {
-        return kind == Kind.WRITE && to > size;
+        return kind == Kind.WRITE && to > sizeBefore;
     }
 
     /// Whether any page that it wrote had no block on the disk before.
@@ -53,7 +53,7 @@ record FileChange(
     /// Whether a page that it wrote had no block on the disk before.
     boolean allocates(long page) {
         long at = page * MappedRegion.PAGE;
-        return at >= size || holes.filter(it -> it.overlap(at, at + 1)).isPresent();
+        return at >= sizeBefore || holes.filter(it -> it.overlap(at, at + 1)).isPresent();
     }
 
     /// Whether it changes data in a range of bytes.
@@ -70,9 +70,10 @@ record FileChange(
         long stop = Math.min(to, end);
         var quoted =
                 Arrays.copyOfRange(
-                        head,
-                        (int) Math.min(head.length, begin - from),
-                        (int) Math.min(head.length, stop - from));
-        return new FileChange(kind, order, time, begin, stop, size, before, quoted, holes);
+                        firstBytes,
+                        (int) Math.min(firstBytes.length, begin - from),
+                        (int) Math.min(firstBytes.length, stop - from));
+        return new FileChange(
+                kind, sequence, time, begin, stop, sizeBefore, replacedExtents, quoted, holes);
     }
 }

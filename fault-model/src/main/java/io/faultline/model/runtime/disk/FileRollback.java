@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// survive, latest first, which can leave torn writes, zeros or garbage.
 final class FileRollback {
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     /// A change that did not survive whole.
     ///
@@ -29,7 +29,7 @@ final class FileRollback {
     private final SurvivingSectors sectors;
 
     /// No change to the length survives from this order on.
-    private final long firstLostLength;
+    private final long firstLostLengthSequence;
 
     private final List<FileChange> lostResizes;
     private final long size;
@@ -50,7 +50,7 @@ final class FileRollback {
                 Stream.concat(
                                 dirty.stream().map(it -> new Pending(it, false)),
                                 failed.stream().map(it -> new Pending(it, true)))
-                        .sorted(Comparator.comparingLong(it -> it.change.order()))
+                        .sorted(Comparator.comparingLong(it -> it.change.sequence()))
                         .toList()
                         .reversed();
         this.sectors =
@@ -58,9 +58,10 @@ final class FileRollback {
                         dirty.stream().filter(it -> !it.isResize()).toList(), failure, isDeleted);
         var resizes = dirty.stream().filter(FileChange::isResize).toList();
         boolean isPosix = failure.model() == FileSystemModel.POSIX;
-        this.firstLostLength =
-                isPosix ? drawResize(resizes, lengthSynced, failure) : failure.firstLost();
-        this.lostResizes = resizes.stream().filter(it -> it.order() >= firstLostLength).toList();
+        this.firstLostLengthSequence =
+                isPosix ? drawResize(resizes, lengthSynced, failure) : failure.firstLostSequence();
+        this.lostResizes =
+                resizes.stream().filter(it -> it.sequence() >= firstLostLengthSequence).toList();
         this.size = survivingSize(lengthSynced);
         this.filler =
                 isPosix && lostResizes.isEmpty() && failure.oneIn(2)
@@ -69,25 +70,27 @@ final class FileRollback {
     }
 
     private static long drawResize(List<FileChange> resizes, long synced, PowerFailure failure) {
-        var unsynced = resizes.stream().filter(it -> it.order() > synced).toList();
+        var unsynced = resizes.stream().filter(it -> it.sequence() > synced).toList();
         int kept = failure.losesAll() ? 0 : failure.random().nextInt(unsynced.size() + 1);
-        return kept < unsynced.size() ? unsynced.get(kept).order() : PowerFailure.NOTHING_LOST;
+        return kept < unsynced.size() ? unsynced.get(kept).sequence() : PowerFailure.NOTHING_LOST;
     }
 
     private long survivingSize(long lengthSynced) {
-        var stop = sectors.length();
+        var stop = sectors.firstLostLengthChange();
         long surviving = file.size();
         for (var pending : latestFirst) {
             var change = pending.change;
-            if (change.order() >= firstLostLength) {
-                surviving = change.isResize() || change.grows() ? change.size() : surviving;
+            if (change.sequence() >= firstLostLengthSequence) {
+                surviving = change.isResize() || change.grows() ? change.sizeBefore() : surviving;
             } else if (change.isResize()
-                    || change.order() <= lengthSynced
-                    || change.order() < stop.order()) {
+                    || change.sequence() <= lengthSynced
+                    || change.sequence() < stop.sequence()) {
                 break;
             } else if (change.grows()) {
                 surviving =
-                        Math.max(change.size(), change.order() == stop.order() ? stop.border() : 0);
+                        Math.max(
+                                change.sizeBefore(),
+                                change.sequence() == stop.sequence() ? stop.tearOffset() : 0);
             }
         }
         return surviving;
@@ -99,7 +102,7 @@ final class FileRollback {
         // After a lost resize, writes survive only in blocks that the file had all along.
         long stable =
                 lostResizes.stream()
-                        .mapToLong(it -> Math.min(it.from(), it.size()))
+                        .mapToLong(it -> Math.min(it.from(), it.sizeBefore()))
                         .reduce(size, Math::min);
         long truncated = Long.MAX_VALUE;
         var losses = new ArrayList<Loss>();
@@ -107,7 +110,8 @@ final class FileRollback {
             var change = pending.change;
             if (!change.isResize()) {
                 boolean followsLostResize =
-                        !lostResizes.isEmpty() && change.order() > lostResizes.getFirst().order();
+                        !lostResizes.isEmpty()
+                                && change.sequence() > lostResizes.getFirst().sequence();
                 var lost =
                         lostBytes(
                                 pending,
@@ -118,7 +122,7 @@ final class FileRollback {
                     var left = followsLostResize ? Filler.NONE : filler(change, lost);
                     losses.add(new Loss(change, lost, left, pending.syncFailed));
                 }
-            } else if (change.order() >= firstLostLength) {
+            } else if (change.sequence() >= firstLostLengthSequence) {
                 restore(change, 0, size);
                 losses.add(new Loss(change, List.of(), Filler.NONE, false));
             } else {
@@ -136,7 +140,7 @@ final class FileRollback {
         while (at < end) {
             boolean isCertain = pending.syncFailed || at >= limit;
             long next = isCertain ? end : Math.min(Math.min(end, limit), at - at % SECTOR + SECTOR);
-            if (isCertain || pending.change.order() >= sectors.firstLost(at)) {
+            if (isCertain || pending.change.sequence() >= sectors.firstLostSequence(at)) {
                 boolean isAdjacent = !lost.isEmpty() && lost.getLast().end() == at;
                 long from = isAdjacent ? lost.removeLast().offset() : at;
                 lost.add(new ByteRange(from, next - from));
@@ -149,7 +153,8 @@ final class FileRollback {
     private Filler filler(FileChange change, List<ByteRange> lost) {
         return lost.stream()
                         .anyMatch(it ->
-                                Math.max(it.offset(), change.size()) < Math.min(it.end(), size))
+                                Math.max(it.offset(), change.sizeBefore())
+                                        < Math.min(it.end(), size))
                 ? filler
                 : Filler.NONE;
     }
@@ -157,8 +162,8 @@ final class FileRollback {
     private void undo(FileChange change, ByteRange range) {
         long end = Math.min(range.end(), size);
         restore(change, range.offset(), end);
-        for (long at = Math.max(range.offset(), change.size()); at < end; at += BUFFER) {
-            var bytes = new byte[(int) Math.min(BUFFER, end - at)];
+        for (long at = Math.max(range.offset(), change.sizeBefore()); at < end; at += BUFFER_SIZE) {
+            var bytes = new byte[(int) Math.min(BUFFER_SIZE, end - at)];
             if (filler == Filler.GARBAGE) {
                 for (int i = 0; i < bytes.length; i++) {
                     bytes[i] = (byte) failure.random().nextLong();
@@ -170,7 +175,7 @@ final class FileRollback {
 
     /// Puts back what a change replaced in a range.
     private void restore(FileChange change, long from, long to) {
-        for (var extent : change.before()) {
+        for (var extent : change.replacedExtents()) {
             int first = Math.clamp(from - extent.from(), 0, extent.bytes().length);
             int end = Math.clamp(to - extent.from(), first, extent.bytes().length);
             file.write(extent.bytes(), first, end, extent.from() + first);

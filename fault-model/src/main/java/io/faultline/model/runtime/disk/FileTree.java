@@ -20,14 +20,15 @@ import java.util.TreeMap;
 /// owner has full access to all directories until the tree is closed.
 public final class FileTree implements AutoCloseable {
 
-    private static final Set<PosixFilePermission> OWNER =
+    private static final Set<PosixFilePermission> OWNER_PERMISSIONS =
             EnumSet.of(
                     PosixFilePermission.OWNER_READ,
                     PosixFilePermission.OWNER_WRITE,
                     PosixFilePermission.OWNER_EXECUTE);
 
     private final NavigableMap<Path, PosixFileAttributes> entries = new TreeMap<>();
-    private final NavigableMap<Path, Set<PosixFilePermission>> unlocked = new TreeMap<>();
+    private final NavigableMap<Path, Set<PosixFilePermission>> originalPermissions =
+            new TreeMap<>();
 
     FileTree(Path root) throws IOException {
         add(root, Files.readAttributes(root, PosixFileAttributes.class));
@@ -38,9 +39,9 @@ public final class FileTree implements AutoCloseable {
         if (!attributes.isDirectory()) {
             return;
         }
-        if (!attributes.permissions().containsAll(OWNER)) {
-            unlocked.put(path, attributes.permissions());
-            Files.setPosixFilePermissions(path, OWNER);
+        if (!attributes.permissions().containsAll(OWNER_PERMISSIONS)) {
+            originalPermissions.put(path, attributes.permissions());
+            Files.setPosixFilePermissions(path, OWNER_PERMISSIONS);
         }
         try (var children = Files.newDirectoryStream(path)) {
             for (var child : children) {
@@ -59,44 +60,48 @@ public final class FileTree implements AutoCloseable {
 
     private void delete(Path entry) throws IOException {
         Files.delete(entry);
-        unlocked.remove(entry);
+        originalPermissions.remove(entry);
     }
 
     @Override
     public void close() throws IOException {
-        for (var directory : unlocked.reversed().entrySet()) {
+        for (var directory : originalPermissions.reversed().entrySet()) {
             Files.setPosixFilePermissions(directory.getKey(), directory.getValue());
         }
     }
 
     /// Gives the owner full access to all directories of a tree, so that they can be moved.
     ///
-    /// @return the former permissions of those that lacked it, by [key][#key], for [#lock]
-    static Map<Object, Set<PosixFilePermission>> unlock(Path root) throws IOException {
+    /// @return the former permissions of those that lacked it, by [key][#fileKey], for
+    ///   [#restorePermissions]
+    static Map<Object, Set<PosixFilePermission>> grantOwnerAccess(Path root) throws IOException {
         var former = new HashMap<Object, Set<PosixFilePermission>>();
         try (var tree = new FileTree(root)) {
-            tree.unlocked.forEach((path, it) -> former.put(tree.entries.get(path).fileKey(), it));
-            tree.unlocked.clear();
+            tree.originalPermissions.forEach(
+                    (path, it) -> former.put(tree.entries.get(path).fileKey(), it));
+            tree.originalPermissions.clear();
         }
         return former;
     }
 
-    /// Restores the permissions that [#unlock] changed, wherever the directories are by now.
-    static void lock(Path root, Map<Object, Set<PosixFilePermission>> former) throws IOException {
+    /// Restores the permissions that [#grantOwnerAccess] changed, wherever the directories are by
+    /// now.
+    static void restorePermissions(Path root, Map<Object, Set<PosixFilePermission>> former)
+            throws IOException {
         if (former.isEmpty()) {
             return;
         }
         try (var tree = new FileTree(root)) {
             tree.entries.forEach((path, it) -> {
                 if (former.containsKey(it.fileKey())) {
-                    tree.unlocked.put(path, former.get(it.fileKey()));
+                    tree.originalPermissions.put(path, former.get(it.fileKey()));
                 }
             });
         }
     }
 
     /// Creates a directory, or removes its content.
-    public static void empty(Path directory) {
+    public static void createOrClear(Path directory) {
         try (var tree = new FileTree(Files.createDirectories(directory))) {
             for (var entry : tree.entries.tailMap(directory, false).reversed().keySet()) {
                 tree.delete(entry);
@@ -107,7 +112,7 @@ public final class FileTree implements AutoCloseable {
     }
 
     /// What tells a file apart from others, whatever its name.
-    static Object key(Path file) {
+    static Object fileKey(Path file) {
         try {
             return Files.readAttributes(file, PosixFileAttributes.class).fileKey();
         } catch (IOException e) {

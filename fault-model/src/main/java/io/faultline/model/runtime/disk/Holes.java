@@ -13,7 +13,7 @@ final class Holes {
     private final NavigableMap<Long, Long> blocks = new TreeMap<>();
 
     /// The file's length has changed without any data being written.
-    void resized(long before, long after) {
+    void onResize(long before, long after) {
         long oldEnd = Math.ceilDiv(before, PAGE);
         long newEnd = Math.ceilDiv(after, PAGE);
         if (newEnd > oldEnd) {
@@ -23,7 +23,7 @@ final class Holes {
         }
     }
 
-    void written(long from, long to) {
+    void onWrite(long from, long to) {
         remove(from / PAGE, Math.ceilDiv(to, PAGE));
     }
 
@@ -55,7 +55,7 @@ final class Holes {
     }
 
     /// The first position at or after `from` that is in a hole; [Long#MAX_VALUE] if there is none.
-    long next(long from) {
+    long nextHoleOffset(long from) {
         if (overlap(from, from + 1)) {
             return from;
         }

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class HostDisks {
 
     private final Map<String, Path> roots = new HashMap<>(); // looked up, never iterated
-    private final Map<Crash, Path> wanted = new HashMap<>(); // looked up, never iterated
+    private final Map<Crash, Path> requestedCopies = new HashMap<>(); // looked up, never iterated
     private final List<DiskLoss> losses = new ArrayList<>();
     private final Map<String, FileSystemModel> models = new HashMap<>(); // looked up only
     private final Map<String, Runnable> completions = new HashMap<>(); // looked up only
@@ -44,7 +44,7 @@ public final class HostDisks {
     }
 
     /// Chooses a host's file system, before its program first starts.
-    public void use(String host, FileSystemModel model) {
+    public void setModel(String host, FileSystemModel model) {
         models.put(host, model);
     }
 
@@ -79,8 +79,8 @@ public final class HostDisks {
     /// Requests copies of a host's files, in `before` and `after`, around one power failure.
     ///
     /// @param crash as in [DiskLoss]
-    public void copyAround(String host, int crash, Path to) {
-        wanted.put(new Crash(host, crash), to);
+    public void requestCrashCopies(String host, int crash, Path to) {
+        requestedCopies.put(new Crash(host, crash), to);
     }
 
     void beforeCrash(String host, int crash) {
@@ -93,8 +93,8 @@ public final class HostDisks {
     }
 
     private void copyIfWanted(Crash crash, String name) {
-        if (wanted.containsKey(crash)) {
-            copy(crash.host(), wanted.get(crash).resolve(name));
+        if (requestedCopies.containsKey(crash)) {
+            copy(crash.host(), requestedCopies.get(crash).resolve(name));
         }
     }
 }

@@ -23,13 +23,13 @@ final class InitialFiles {
     InitialFiles(Path root, Path copy) {
         this.root = root;
         this.copy = copy;
-        makeOld(root);
+        resetModificationTimes(root);
         copy(root, copy);
     }
 
     /// Sets all modification times to the default start date, so that runs are reproducible.
-    private static void makeOld(Path root) {
-        var beginning = FileTime.from(Platform.BEGINNING, TimeUnit.NANOSECONDS);
+    private static void resetModificationTimes(Path root) {
+        var beginning = FileTime.from(Platform.DEFAULT_START_EPOCH_NANOS, TimeUnit.NANOSECONDS);
         try (var all = Files.walk(root)) {
             for (var file : all.toList()) {
                 Files.getFileAttributeView(
@@ -43,9 +43,9 @@ final class InitialFiles {
 
     /// Resets the root to the snapshot.
     void restore() {
-        FileTree.empty(root);
+        FileTree.createOrClear(root);
         copy(copy, root);
-        makeOld(root);
+        resetModificationTimes(root);
     }
 
     private static void copy(Path from, Path to) {

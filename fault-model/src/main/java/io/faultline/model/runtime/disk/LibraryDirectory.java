@@ -16,10 +16,10 @@ public final class LibraryDirectory {
 
     private static final String NAME = "/usr/share/java/";
     private static final String JAR = ".jar";
-    private static final String FILE = "file:";
+    private static final String FILE_SCHEME = "file:";
 
     /// The real path of each class path entry, by its virtual name, in class path order.
-    private final Map<String, String> places = new LinkedHashMap<>();
+    private final Map<String, String> realPaths = new LinkedHashMap<>();
 
     /// The real directories of the jars, whose manifests may name other jars in or below them.
     private final List<String> folders;
@@ -29,18 +29,20 @@ public final class LibraryDirectory {
     public LibraryDirectory(List<Path> classPath) {
         for (var place : classPath) {
             var name = place.getFileName().toString();
-            places.put(places.containsKey(name) ? places.size() + "-" + name : name, real(place));
+            realPaths.put(
+                    realPaths.containsKey(name) ? realPaths.size() + "-" + name : name,
+                    realPath(place));
         }
-        jars = new ClassPathJars(places.values());
+        jars = new ClassPathJars(realPaths.values());
         folders =
-                places.values().stream()
+                realPaths.values().stream()
                         .filter(place -> place.endsWith(JAR))
                         .map(place -> place.substring(0, place.lastIndexOf('/') + 1))
                         .distinct()
                         .toList();
     }
 
-    static String real(Path place) {
+    static String realPath(Path place) {
         return place.toAbsolutePath().normalize().toString();
     }
 
@@ -51,12 +53,12 @@ public final class LibraryDirectory {
 
     /// The value of `java.class.path`.
     public String classPath() {
-        return NAME + String.join(":" + NAME, places.keySet());
+        return NAME + String.join(":" + NAME, realPaths.keySet());
     }
 
     /// The virtual class path as URLs.
     public URL[] urls() {
-        return places.entrySet().stream()
+        return realPaths.entrySet().stream()
                 .map(it -> url(NAME + it.getKey(), Files.isDirectory(Path.of(it.getValue()))))
                 .toArray(URL[]::new);
     }
@@ -73,13 +75,13 @@ public final class LibraryDirectory {
     ///
     /// @param whole the absolute virtual name
     /// @return null if there is no such file
-    String real(String whole) {
+    String realPath(String whole) {
         if (!whole.startsWith(NAME)) {
             return null;
         }
         var name = whole.substring(NAME.length());
         int end = name.indexOf('/');
-        var place = places.get(end < 0 ? name : name.substring(0, end));
+        var place = realPaths.get(end < 0 ? name : name.substring(0, end));
         if (place != null) {
             return end < 0 ? place : place + name.substring(end);
         }
@@ -91,12 +93,12 @@ public final class LibraryDirectory {
     }
 
     /// Returns the URL under which the program sees a real URL.
-    public URL seen(URL real) {
+    public URL toVisible(URL real) {
         var text = real.toString();
-        int begin = text.indexOf(FILE);
+        int begin = text.indexOf(FILE_SCHEME);
         int end = text.indexOf("!/");
         var file = text.substring(begin, end < 0 ? text.length() : end);
-        var seen = url(seen(Path.of(URI.create(file)).toString()), file.endsWith("/"));
+        var seen = url(toVisible(Path.of(URI.create(file)).toString()), file.endsWith("/"));
         try {
             return URI.create(
                             text.substring(0, begin) + seen + (end < 0 ? "" : text.substring(end)))
@@ -106,8 +108,8 @@ public final class LibraryDirectory {
         }
     }
 
-    private String seen(String real) {
-        for (var place : places.entrySet()) {
+    private String toVisible(String real) {
+        for (var place : realPaths.entrySet()) {
             if (real.equals(place.getValue()) || real.startsWith(place.getValue() + "/")) {
                 return NAME + place.getKey() + real.substring(place.getValue().length());
             }

@@ -12,7 +12,7 @@ final class MappedRegion {
     static final int PAGE = 4096;
 
     /// How many pages are read at once.
-    private static final int READ = 16;
+    private static final int PAGES_PER_READ = 16;
 
     private static final byte[] ZEROS = new byte[PAGE];
 
@@ -28,7 +28,7 @@ final class MappedRegion {
         this.file = file;
         this.from = from;
         this.length = length;
-        look(
+        visitPages(
                 from,
                 from + length,
                 (page, bytes) -> {
@@ -47,7 +47,7 @@ final class MappedRegion {
     }
 
     /// [UnsyncedWrites] has recorded a change to these bytes.
-    void written(long position, long count) {
+    void onWrite(long position, long count) {
         long end = Math.min(position + count, Math.ceilDiv(from + length, PAGE) * PAGE);
         for (long at = Math.max(position, from); at < end; at = (at / PAGE + 1) * PAGE) {
             int offset = (int) (at % PAGE);
@@ -58,7 +58,7 @@ final class MappedRegion {
     }
 
     /// The file has a new length.
-    void truncated(long size) {
+    void onTruncate(long size) {
         pages.tailMap(size / PAGE, false).clear();
         var last = pages.get(size / PAGE);
         if (last != null) {
@@ -66,11 +66,11 @@ final class MappedRegion {
         }
     }
 
-    /// Finds the pages in a range of the file whose content is not yet known from [#written].
+    /// Finds the pages in a range of the file whose content is not yet known from [#onWrite].
     ///
     /// @param found receives the offset and the former content of each
-    void findStores(long first, long end, BiConsumer<Long, byte[]> found) {
-        look(
+    void findDirtyPages(long first, long end, BiConsumer<Long, byte[]> found) {
+        visitPages(
                 Math.max(first, from),
                 Math.min(end, from + length),
                 (page, now) -> {
@@ -82,10 +82,12 @@ final class MappedRegion {
     }
 
     /// Visits the pages in a range, skipping holes that have no shadow copy.
-    private void look(long first, long limit, BiConsumer<Long, byte[]> visitor) {
+    private void visitPages(long first, long limit, BiConsumer<Long, byte[]> visitor) {
         long end = Math.ceilDiv(Math.min(limit, file.size()), PAGE);
-        for (long page = next(first / PAGE); page < end; page = next(page + READ)) {
-            var bytes = file.read(page * PAGE, (int) Math.min(READ, end - page) * PAGE);
+        for (long page = nextPageToVisit(first / PAGE);
+                page < end;
+                page = nextPageToVisit(page + PAGES_PER_READ)) {
+            var bytes = file.read(page * PAGE, (int) Math.min(PAGES_PER_READ, end - page) * PAGE);
             for (int i = 0; i * PAGE < bytes.length; i++) {
                 int to = Math.min((i + 1) * PAGE, bytes.length);
                 visitor.accept(page + i, Arrays.copyOfRange(bytes, i * PAGE, to));
@@ -93,7 +95,7 @@ final class MappedRegion {
         }
     }
 
-    private long next(long page) {
+    private long nextPageToVisit(long page) {
         var known = pages.ceilingKey(page);
         long written = file.nextData(page * PAGE) / PAGE;
         return known == null ? written : Math.min(known, written);

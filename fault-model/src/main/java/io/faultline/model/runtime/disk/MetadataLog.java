@@ -24,33 +24,33 @@ import java.util.function.Consumer;
 final class MetadataLog {
 
     private static final class Entry {
-        private final long order;
+        private final long sequence;
         private final long time;
 
         /// The file that it creates or resizes; else null.
-        private final Object sized;
+        private final Object resizedFile;
 
         /// Null for a resize.
         private final EntryChange change;
 
         /// The inodes whose attributes changed between this entry and the next; never iterated.
-        private final Set<Object> touched = new HashSet<>(0);
+        private final Set<Object> touchedInodes = new HashSet<>(0);
 
         private boolean isSynced;
 
-        Entry(long order, long time, Object sized, EntryChange change) {
-            this.order = order;
+        Entry(long sequence, long time, Object resizedFile, EntryChange change) {
+            this.sequence = sequence;
             this.time = time;
-            this.sized = sized;
+            this.resizedFile = resizedFile;
             this.change = change;
         }
 
         boolean isCommittedBy(Object inode, SyncMode mode) {
-            return inode.equals(sized) || mode == SyncMode.FULL && changes(inode);
+            return inode.equals(resizedFile) || mode == SyncMode.FULL && changes(inode);
         }
 
         private boolean changes(Object inode) {
-            return touched.contains(inode)
+            return touchedInodes.contains(inode)
                     || change != null && (change.subject().equals(inode) || change.isIn(inode));
         }
     }
@@ -63,7 +63,7 @@ final class MetadataLog {
     private final FileSystemModel model;
     private final Consumer<EntryChange> onDurable;
     private final Deque<Entry> entries = new ArrayDeque<>();
-    private long order;
+    private long sequence;
 
     /// @param onDurable receives each operation once it and all earlier ones are durable
     MetadataLog(FileSystemModel model, Consumer<EntryChange> onDurable) {
@@ -71,28 +71,29 @@ final class MetadataLog {
         this.onDurable = onDurable;
     }
 
-    long nextOrder() {
-        return ++order;
+    long nextSequence() {
+        return ++sequence;
     }
 
     /// @return the order of the resize
     long addResize(long time, Inode file) {
-        nextOrder();
+        nextSequence();
         if (model == FileSystemModel.LINUX) {
-            entries.add(new Entry(order, time, file, null));
+            entries.add(new Entry(sequence, time, file, null));
         }
-        return order;
+        return sequence;
     }
 
     /// @param createsInode whether it makes a new file, and not just a new name
     void add(long time, EntryChange change, boolean createsInode) {
-        entries.add(new Entry(nextOrder(), time, createsInode ? change.subject() : null, change));
+        entries.add(
+                new Entry(nextSequence(), time, createsInode ? change.subject() : null, change));
     }
 
     /// The attributes of a file or directory have changed, as its timestamps do with every write.
     void touch(Object inode) {
         if (!entries.isEmpty()) {
-            entries.getLast().touched.add(inode);
+            entries.getLast().touchedInodes.add(inode);
         }
     }
 
@@ -100,16 +101,16 @@ final class MetadataLog {
     ///
     /// @param inode the [Inode] of a file, or a directory of [DirectoryEntries]
     /// @param begun the order at which the fsync began
-    void synced(Object inode, SyncMode mode, long begun) {
-        Invariants.check(begun <= order, "an fsync covers only changes that have happened");
+    void onFsync(Object inode, SyncMode mode, long begun) {
+        Invariants.check(begun <= sequence, "an fsync covers only changes that have happened");
         for (var entry : entries.reversed()) {
-            if (entry.order > begun) {
+            if (entry.sequence > begun) {
                 continue;
             }
             if (model == FileSystemModel.POSIX) {
                 entry.isSynced |= entry.change.isIn(inode);
             } else if (entry.isCommittedBy(inode, mode)) {
-                commit(entry.order);
+                commit(entry.sequence);
                 return;
             }
         }
@@ -122,14 +123,14 @@ final class MetadataLog {
     void commit(long last) {
         while (model == FileSystemModel.LINUX
                 && !entries.isEmpty()
-                && entries.getFirst().order <= last) {
+                && entries.getFirst().sequence <= last) {
             removeFirst();
         }
     }
 
     /// Everything from before a time is durable, up to the first later entry. The times need not
     /// ascend, because the clock of a Java thread can run ahead within its step.
-    void storeUntil(long time) {
+    void persistUntil(long time) {
         while (!entries.isEmpty() && entries.getFirst().time < time) {
             removeFirst();
         }
@@ -146,19 +147,19 @@ final class MetadataLog {
     Outcome powerOff(RandomStream random, boolean losesAll) {
         var lost =
                 model == FileSystemModel.POSIX
-                        ? anySubset(random, losesAll)
-                        : suffix(random, losesAll);
+                        ? drawLostSubset(random, losesAll)
+                        : drawLostSuffix(random, losesAll);
         Invariants.check(
                 lost.stream().noneMatch(it -> it.isSynced),
                 "a power failure loses no synced journal entry");
         entries.clear();
-        long first = lost.isEmpty() ? PowerFailure.NOTHING_LOST : lost.getFirst().order;
+        long first = lost.isEmpty() ? PowerFailure.NOTHING_LOST : lost.getFirst().sequence;
         return new Outcome(
                 new PowerFailure(model, random, losesAll, first),
                 lost.stream().filter(it -> it.change != null).map(it -> it.change).toList());
     }
 
-    private List<Entry> suffix(RandomStream random, boolean losesAll) {
+    private List<Entry> drawLostSuffix(RandomStream random, boolean losesAll) {
         if (entries.isEmpty() || !losesAll && random.nextInt(3) == 0) {
             return List.of();
         }
@@ -166,11 +167,11 @@ final class MetadataLog {
     }
 
     /// An operation survives only with the earlier ones on the same names.
-    private List<Entry> anySubset(RandomStream random, boolean losesAll) {
+    private List<Entry> drawLostSubset(RandomStream random, boolean losesAll) {
         var lost = new ArrayList<Entry>();
         var surviving = new HashSet<>();
         for (var entry : entries.reversed()) {
-            var names = entry.change.conflicts();
+            var names = entry.change.conflictKeys();
             if (entry.isSynced
                     || !Collections.disjoint(surviving, names)
                     || !losesAll && random.nextInt(2) == 0) {

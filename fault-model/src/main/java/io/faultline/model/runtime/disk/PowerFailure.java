@@ -6,9 +6,10 @@ import io.faultline.kernel.random.RandomStream;
 /// rollback of each file must respect.
 ///
 /// @param losesAll whether everything unsynced is lost
-/// @param firstLost the order of the first change that the [MetadataLog] has lost. No later change
-///   to the length of a file survives, because these reach the disk through the same log.
-record PowerFailure(FileSystemModel model, RandomStream random, boolean losesAll, long firstLost) {
+/// @param firstLostSequence the order of the first change that the [MetadataLog] has lost. No later
+///   change to the length of a file survives, because these reach the disk through the same log.
+record PowerFailure(
+        FileSystemModel model, RandomStream random, boolean losesAll, long firstLostSequence) {
 
     /// An order that no change reaches.
     static final long NOTHING_LOST = Long.MAX_VALUE;

@@ -42,30 +42,30 @@ import java.util.function.Predicate;
 public final class ProgramDisk implements Disk {
 
     /// The duration of an fsync in nanoseconds: a fixed part, and a part for each dirty byte.
-    private static final long FORCE = 1_000_000;
+    private static final long FSYNC_BASE_NANOS = 1_000_000;
 
-    private static final long BYTE = 2;
+    private static final long FSYNC_NANOS_PER_BYTE = 2;
 
     /// The number of tracked files at which those without unsynced changes are closed.
-    private static final int OPEN = 64;
+    private static final int MAX_TRACKED_FILES = 64;
 
     private final Guest guest;
     private final Path root;
-    private final DirectoryEntries names;
+    private final DirectoryEntries directoryEntries;
     private final MetadataLog log;
     private final CrashPoints crashPoints;
-    private final InitialFiles first;
+    private final InitialFiles initialFiles;
 
     /// A real directory outside the root, for files that the program can only read.
-    private final Path generated;
+    private final Path generatedDirectory;
 
-    private final RandomStream chance;
+    private final RandomStream random;
     private final HostDisks disks;
     private final FileCallObserver calls;
     private final WritebackErrors errors = new WritebackErrors();
     private final Writeback writeback;
-    private List<Path> application = List.of();
-    private int crashes;
+    private List<Path> applicationDirectories = List.of();
+    private int crashCount;
 
     /// The page cache, in the order of each file's first change.
     private final Map<Inode, UnsyncedWrites> files = new LinkedHashMap<>();
@@ -74,17 +74,17 @@ public final class ProgramDisk implements Disk {
     private final Map<Inode, Holes> holes = new HashMap<>();
 
     /// The blocks that `fallocate` has reserved; looked up, never iterated.
-    private final Map<Inode, BitSet> reserved = new HashMap<>();
+    private final Map<Inode, BitSet> reservedBlocks = new HashMap<>();
 
     /// @param name the file's name when it was mapped
     private record Mapped(
-            UnsyncedWrites file, MappedRegion mapping, String name, Description opened) {}
+            UnsyncedWrites file, MappedRegion mapping, String name, Description description) {}
 
     /// Writable mappings by their first address.
-    private final NavigableMap<Long, Mapped> addresses = new TreeMap<>();
+    private final NavigableMap<Long, Mapped> mappingsByAddress = new TreeMap<>();
 
     /// Counts how often the page cache was dropped. An fsync ends with the cache it began in.
-    private int generation;
+    private int cacheGeneration;
 
     /// @param root the real directory that holds the program's files
     public ProgramDisk(Guest guest, Path root, HostDisks disks) {
@@ -92,22 +92,23 @@ public final class ProgramDisk implements Disk {
         this.disks = disks;
         this.root = Path.of(FileTree.canonical(root.toString()));
         var kept = this.root.resolveSibling("." + this.root.getFileName());
-        FileTree.empty(kept);
-        this.names = new DirectoryEntries(this.root, kept.resolve("attic"));
-        this.log = new MetadataLog(disks.model(guest.host().id().name()), names::release);
+        FileTree.createOrClear(kept);
+        this.directoryEntries = new DirectoryEntries(this.root, kept.resolve("attic"));
+        this.log =
+                new MetadataLog(disks.model(guest.host().id().name()), directoryEntries::release);
         this.crashPoints =
                 new CrashPoints(
                         guest.host(),
                         disks.plannedCrashes(),
                         Kronos.random("crash-points/" + guest));
-        this.first = new InitialFiles(this.root, kept.resolve("first"));
-        this.generated = kept.resolve("generated");
-        this.chance = Kronos.random("disk/" + guest);
-        this.calls = new FileCallObserver(guest.host().id(), disks, this::name, crashPoints);
+        this.initialFiles = new InitialFiles(this.root, kept.resolve("first"));
+        this.generatedDirectory = kept.resolve("generated");
+        this.random = Kronos.random("disk/" + guest);
+        this.calls = new FileCallObserver(guest.host().id(), disks, this::visiblePath, crashPoints);
         this.writeback = new Writeback(guest.host(), files.values(), log, errors, this::post);
     }
 
-    private static Path written(Path file, String text) {
+    private static Path writeFile(Path file, String text) {
         try {
             Files.createDirectories(file.getParent());
             return Files.writeString(file, text);
@@ -118,30 +119,30 @@ public final class ProgramDisk implements Disk {
 
     /// Shows the next process the directories that hold its class path.
     public void showApplication(List<Path> directories) {
-        application = directories;
+        applicationDirectories = directories;
     }
 
     /// Returns the file system view for a process that starts now.
     ///
     /// @param defaults the text of read-only files by absolute name, for those that the root lacks
-    public HostFileSystem folder(List<Path> classPath, Map<String, String> defaults) {
+    public HostFileSystem fileSystemView(List<Path> classPath, Map<String, String> defaults) {
         crashPoints.processStarted(Kronos.currentTime());
         var folder = new RootDirectory(root.toString(), classPath);
-        defaults.forEach(
-                (name, text) -> folder.addDefault(name, written(Path.of(generated + name), text)));
+        defaults.forEach((name, text) ->
+                folder.addDefault(name, writeFile(Path.of(generatedDirectory + name), text)));
         folder.addDevices();
-        folder.showApplication(application);
+        folder.showApplication(applicationDirectories);
         return folder;
     }
 
-    private UnsyncedWrites history(Inode file, String path) {
+    private UnsyncedWrites unsyncedWrites(Inode file, String path) {
         var known = files.get(file);
         if (known == null) {
             if (!isOwnRegularFile(Path.of(path))) {
                 return null;
             }
             known = new UnsyncedWrites(file, path, log, holes);
-            closeSome();
+            closeCleanFiles();
             files.put(file, known);
         }
         return known;
@@ -159,34 +160,34 @@ public final class ProgramDisk implements Disk {
         }
     }
 
-    private void closeSome() {
-        if (files.size() >= OPEN) {
+    private void closeCleanFiles() {
+        if (files.size() >= MAX_TRACKED_FILES) {
             files.values()
                     .removeIf(file -> {
-                        if (file.isStored()) {
+                        if (file.isDurable()) {
                             file.close();
                         }
-                        return file.isStored();
+                        return file.isDurable();
                     });
         }
     }
 
     @Override
-    public long change(Inode file, String path, long from, long length) {
-        writeback.expireIfDue();
-        var history = history(file, path);
+    public long beforeChange(Inode file, String path, long from, long length) {
+        writeback.sweepIfDue();
+        var history = unsyncedWrites(file, path);
         if (history == null || from < 0 || length < 0) {
             return Math.max(0, length); // The call itself refuses a negative number.
         }
-        if (length == ALL && reserved.containsKey(file)) {
-            reserved.get(file).clear(block(from + MappedRegion.PAGE - 1), Integer.MAX_VALUE);
+        if (length == WHOLE_FILE && reservedBlocks.containsKey(file)) {
+            reservedBlocks.get(file).clear(block(from + MappedRegion.PAGE - 1), Integer.MAX_VALUE);
         }
-        long allocated = length == ALL ? ALL : allocatedFrom(history, from);
-        long fitting = allocated >= length || hasRoom() ? length : allocated;
+        long allocated = length == WHOLE_FILE ? WHOLE_FILE : allocatedBytesFrom(history, from);
+        long fitting = allocated >= length || hasFreeSpace() ? length : allocated;
         if (fitting == 0 && length > 0) {
             return -Errno.ENOSPC;
         }
-        history.announce(Kronos.currentTime(), path, from, fitting);
+        history.beginChange(Kronos.currentTime(), path, from, fitting);
         return fitting;
     }
 
@@ -195,9 +196,9 @@ public final class ProgramDisk implements Disk {
     }
 
     /// How many bytes can be written at a position without a free block.
-    private long allocatedFrom(UnsyncedWrites file, long position) {
-        long allocated = file.allocatedFrom(position);
-        var blocks = reserved.get(file.inode());
+    private long allocatedBytesFrom(UnsyncedWrites file, long position) {
+        long allocated = file.allocatedBytesFrom(position);
+        var blocks = reservedBlocks.get(file.inode());
         return blocks == null
                 ? allocated
                 : Math.max(
@@ -208,23 +209,24 @@ public final class ProgramDisk implements Disk {
 
     @Override
     public int reserve(Inode file, String path, long from, long length) {
-        var history = history(file, path);
-        if (history == null || allocatedFrom(history, from) >= length) {
+        var history = unsyncedWrites(file, path);
+        if (history == null || allocatedBytesFrom(history, from) >= length) {
             return 0;
         }
-        if (!hasRoom()) {
+        if (!hasFreeSpace()) {
             return -Errno.ENOSPC;
         }
-        reserved.computeIfAbsent(file, _ -> new BitSet())
+        reservedBlocks
+                .computeIfAbsent(file, _ -> new BitSet())
                 .set(block(from), block(from + length + MappedRegion.PAGE - 1));
         return 0;
     }
 
     @Override
-    public void changed(Inode file) {
+    public void afterChange(Inode file) {
         var history = files.get(file);
         if (history != null) {
-            history.changed();
+            history.completeChange();
         }
     }
 
@@ -232,17 +234,18 @@ public final class ProgramDisk implements Disk {
     public void attributesChanged(String path) {
         var real = Path.of(FileTree.canonical(path));
         if (real.startsWith(root)) {
-            names.inode(real).ifPresent(log::touch);
+            directoryEntries.inode(real).ifPresent(log::touch);
         }
     }
 
     @Override
-    public EntryCall changeEntry(String from, String to) {
-        writeback.expireIfDue();
+    public EntryCall beginEntryChange(String from, String to) {
+        writeback.sweepIfDue();
         try {
-            return names.prepare(
-                            from == null ? null : Path.of(from), to == null ? null : Path.of(to))
-                    .<EntryCall>map(it -> hasSucceeded -> end(it, hasSucceeded, from, to))
+            return directoryEntries
+                    .prepare(from == null ? null : Path.of(from), to == null ? null : Path.of(to))
+                    .<EntryCall>map(
+                            it -> hasSucceeded -> finishOperation(it, hasSucceeded, from, to))
                     .orElse(null);
         } catch (InvalidPathException e) {
             return null;
@@ -250,9 +253,10 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public EntryCall exchangeEntries(String one, String other) {
-        writeback.expireIfDue();
-        return names.prepareExchange(Path.of(one), Path.of(other))
+    public EntryCall beginEntryExchange(String one, String other) {
+        writeback.sweepIfDue();
+        return directoryEntries
+                .prepareExchange(Path.of(one), Path.of(other))
                 .<EntryCall>map(it ->
                         hasSucceeded -> {
                             if (hasSucceeded) {
@@ -264,7 +268,7 @@ public final class ProgramDisk implements Disk {
                 .orElse(null);
     }
 
-    private void end(
+    private void finishOperation(
             DirectoryEntries.Operation operation, boolean hasSucceeded, String from, String to) {
         if (!hasSucceeded) {
             operation.cancel();
@@ -274,7 +278,7 @@ public final class ProgramDisk implements Disk {
         var change = operation.complete(new SimTime(now));
         if (operation.hasCreatedInode()) {
             holes.remove(change.subject()); // A deleted file may have had the same number.
-            reserved.remove(change.subject());
+            reservedBlocks.remove(change.subject());
             errors.forget(change.subject());
         }
         log.add(now, change, operation.hasCreatedInode());
@@ -282,13 +286,13 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public int hiddenLinks(Inode file) {
-        return names.hiddenLinks(file);
+    public int hiddenLinkCount(Inode file) {
+        return directoryEntries.hiddenLinks(file);
     }
 
     @Override
-    public boolean hasRoom() {
-        return guest.host().storage().hasRoom();
+    public boolean hasFreeSpace() {
+        return guest.host().storage().hasFreeSpace();
     }
 
     @Override
@@ -300,7 +304,7 @@ public final class ProgramDisk implements Disk {
     public void stall(String call, String path, IntConsumer resumed) {
         var host = guest.host();
         int incarnation = host.incarnation();
-        Kronos.observe(new FileCallStalled(host.id(), call, name(path)));
+        Kronos.observe(new FileCallStalled(host.id(), call, visiblePath(path)));
         Runnable resume =
                 () -> {
                     if (host.isUp() && host.incarnation() == incarnation) {
@@ -314,31 +318,31 @@ public final class ProgramDisk implements Disk {
     }
 
     /// The program's name for a real path, or for the link of a descriptor in `/proc`.
-    private String name(String path) {
+    private String visiblePath(String path) {
         try {
             var link = Path.of(path);
             var real = link.startsWith(root) ? link : Files.readSymbolicLink(link);
-            return real.startsWith(root) ? names.name(real) : "?";
+            return real.startsWith(root) ? directoryEntries.visiblePath(real) : "?";
         } catch (IOException | InvalidPathException e) {
             return "?";
         }
     }
 
     @Override
-    public boolean isFailing() {
+    public boolean canReadsFail() {
         return guest.host().storage().isFailing();
     }
 
     /// A file in the page cache can be read even while the disk is failing.
     @Override
-    public int read(Inode file, String path) {
-        return files.containsKey(file) || !isOwn(path) || guest.host().storage().tryTransfer()
+    public int beforeRead(Inode file, String path) {
+        return files.containsKey(file) || !isInRoot(path) || guest.host().storage().tryTransfer()
                 ? 0
                 : -Errno.EIO;
     }
 
     /// Whether a file is in the program's root, unlike a library.
-    private boolean isOwn(String path) {
+    private boolean isInRoot(String path) {
         try {
             return Path.of(path).toRealPath().startsWith(root);
         } catch (IOException e) {
@@ -347,13 +351,15 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void reuse(long address, long length) {
-        var below = addresses.floorKey(address);
-        addresses.subMap(mappedAt(address) == null ? address : below, address + length).clear();
+    public void dropStaleMappings(long address, long length) {
+        var below = mappingsByAddress.floorKey(address);
+        mappingsByAddress
+                .subMap(mappedAt(address) == null ? address : below, address + length)
+                .clear();
     }
 
     private Mapped mappedAt(long address) {
-        var below = addresses.floorEntry(address);
+        var below = mappingsByAddress.floorEntry(address);
         return below != null && address - below.getKey() < below.getValue().mapping.length()
                 ? below.getValue()
                 : null;
@@ -361,7 +367,7 @@ public final class ProgramDisk implements Disk {
 
     @Override
     public void unmap(long address) {
-        var mapped = addresses.remove(address);
+        var mapped = mappingsByAddress.remove(address);
         if (mapped != null) {
             mapped.file.unmap(Kronos.currentTime(), mapped.mapping);
         }
@@ -373,24 +379,26 @@ public final class ProgramDisk implements Disk {
     }
 
     @Override
-    public void force(long address, long length, IntConsumer stored) {
+    public void msync(long address, long length, IntConsumer stored) {
         var mapped = mappedAt(address);
         if (mapped == null) {
             flush(0, stored, transfer -> !transfer.hasFailed());
         } else {
-            long from = mapped.mapping.from() + address - addresses.floorKey(address);
-            mapped.opened.forcePages(
+            long from = mapped.mapping.from() + address - mappingsByAddress.floorKey(address);
+            mapped.description.syncPages(
                     mapped.file, SyncMode.DATA, from, length, calls.fsync(mapped::name, stored));
         }
     }
 
     @Override
-    public void forceAll(IntConsumer stored) {
+    public void syncfs(IntConsumer stored) {
         long now = Kronos.currentTime();
         var syncs = new LinkedHashMap<UnsyncedWrites, Sync>();
-        files.values().forEach(file -> syncs.put(file, file.beginSync(now, 0, ALL)));
+        files.values().forEach(file -> syncs.put(file, file.beginSync(now, 0, WHOLE_FILE)));
         long bytes =
-                syncs.entrySet().stream().mapToLong(it -> it.getKey().bytes(it.getValue())).sum();
+                syncs.entrySet().stream()
+                        .mapToLong(it -> it.getKey().bytesToWrite(it.getValue()))
+                        .sum();
         var description = new Description();
         flush(
                 bytes,
@@ -399,7 +407,7 @@ public final class ProgramDisk implements Disk {
                     boolean hasSucceeded = !transfer.hasFailed();
                     for (var each : syncs.entrySet()) {
                         hasSucceeded &=
-                                each.getKey().isStored()
+                                each.getKey().isDurable()
                                         || description.finish(
                                                 each.getKey(),
                                                 SyncMode.FULL,
@@ -407,7 +415,7 @@ public final class ProgramDisk implements Disk {
                                                 transfer);
                     }
                     if (hasSucceeded) {
-                        log.storeUntil(now + 1);
+                        log.persistUntil(now + 1);
                     }
                     return hasSucceeded;
                 });
@@ -419,32 +427,33 @@ public final class ProgramDisk implements Disk {
 
         @Override
         public void map(Inode file, String path, long from, long length, long address) {
-            var history = history(file, path);
+            var history = unsyncedWrites(file, path);
             if (history != null) {
                 var mapping = history.map(path, from, length);
-                addresses.put(address, new Mapped(history, mapping, name(path), this));
+                mappingsByAddress.put(
+                        address, new Mapped(history, mapping, visiblePath(path), this));
                 writeback.watchMappings();
             }
         }
 
         @Override
-        public void force(
+        public void fsync(
                 Inode file,
                 String path,
                 SyncMode mode,
                 long from,
                 long length,
                 IntConsumer finished) {
-            var stored = calls.fsync(() -> name(path), finished);
+            var stored = calls.fsync(() -> visiblePath(path), finished);
             var history = files.get(file);
             if (history != null) {
-                forcePages(history, mode, from, length, stored);
+                syncPages(history, mode, from, length, stored);
                 return;
             }
             var real = Path.of(FileTree.canonical(path));
             boolean isDirectory = real.startsWith(root) && Files.isDirectory(real);
-            Object inode = isDirectory ? names.directory(real) : file;
-            long begun = log.nextOrder();
+            Object inode = isDirectory ? directoryEntries.directory(real) : file;
+            long begun = log.nextSequence();
             flush(
                     0,
                     stored,
@@ -452,23 +461,23 @@ public final class ProgramDisk implements Disk {
                         if (!isDirectory && cursor.checkAndAdvance(file) || transfer.hasFailed()) {
                             return false;
                         }
-                        log.synced(inode, isDirectory ? SyncMode.FULL : mode, begun);
+                        log.onFsync(inode, isDirectory ? SyncMode.FULL : mode, begun);
                         return true;
                     });
         }
 
-        void forcePages(
+        void syncPages(
                 UnsyncedWrites file, SyncMode mode, long from, long length, IntConsumer stored) {
-            writeback.expireIfDue();
+            writeback.sweepIfDue();
             var sync = file.beginSync(Kronos.currentTime(), from, length);
-            flush(file.bytes(sync), stored, transfer -> finish(file, mode, sync, transfer));
+            flush(file.bytesToWrite(sync), stored, transfer -> finish(file, mode, sync, transfer));
         }
 
         /// An fsync that reports an earlier error returns before it commits the journal or flushes
         /// the disk's cache, so it makes nothing durable.
         private boolean finish(UnsyncedWrites file, SyncMode mode, Sync sync, Transfer transfer) {
             if (transfer.hasFailed()) {
-                if (file.bytes(sync) > 0) {
+                if (file.bytesToWrite(sync) > 0) {
                     errors.add(file.inode());
                 }
                 file.fail(sync);
@@ -477,12 +486,12 @@ public final class ProgramDisk implements Disk {
                 return false;
             }
             if (transfer.isCorrupt()) {
-                file.corrupt(sync, chance);
+                file.corrupt(sync, random);
             }
             // Blocks are allocated at writeback, after all other changes to the inode.
             var effective = file.allocates(sync) ? SyncMode.FULL : mode;
             file.complete(sync);
-            log.synced(file.inode(), effective, sync.order());
+            log.onFsync(file.inode(), effective, sync.sequence());
             return true;
         }
     }
@@ -493,16 +502,20 @@ public final class ProgramDisk implements Disk {
     private void flush(long bytes, IntConsumer stored, Predicate<Transfer> apply) {
         // Writes have reserved their space, so for a full disk this is no write.
         var transfer = new Transfer(false);
-        int begun = generation;
+        int begun = cacheGeneration;
         Runnable end =
                 () -> {
-                    if (begun == generation) {
+                    if (begun == cacheGeneration) {
                         stored.accept(apply.test(transfer) ? 0 : -Errno.EIO);
                     }
                 };
         guest.host()
                 .storage()
-                .take(transfer, FORCE + BYTE * bytes, Turn.DELIVERY.ofNobody(), () -> post(end));
+                .enqueue(
+                        transfer,
+                        FSYNC_BASE_NANOS + FSYNC_NANOS_PER_BYTE * bytes,
+                        Turn.DELIVERY.ofNobody(),
+                        () -> post(end));
     }
 
     private void post(Runnable end) {
@@ -512,16 +525,16 @@ public final class ProgramDisk implements Disk {
     /// The event that completes a disk operation.
     private static final class Stored extends PostedEvent {
         private final Guest guest;
-        private final Runnable end;
+        private final Runnable completion;
 
-        Stored(Guest guest, Runnable end) {
+        Stored(Guest guest, Runnable completion) {
             this.guest = guest;
-            this.end = end;
+            this.completion = completion;
         }
 
         @Override
         protected void run() {
-            end.run();
+            completion.run();
         }
 
         @Override
@@ -538,49 +551,51 @@ public final class ProgramDisk implements Disk {
     private void dropCache() {
         files.values().forEach(UnsyncedWrites::close);
         files.clear();
-        addresses.clear();
-        names.clear();
+        mappingsByAddress.clear();
+        directoryEntries.clear();
         errors.clear();
-        generation++;
+        cacheGeneration++;
     }
 
     /// Performs a clean shutdown, which writes back the dirty pages if the disk works.
-    public void store() {
+    public void shutDownCleanly() {
         files.values().forEach(writeback::write);
-        log.storeUntil(Long.MAX_VALUE);
-        var shutdown = log.powerOff(chance, true).failure();
-        files.values().forEach(file -> file.lose(Kronos.currentTime(), shutdown, false));
+        log.persistUntil(Long.MAX_VALUE);
+        var shutdown = log.powerOff(random, true).failure();
+        files.values()
+                .forEach(file -> file.applyPowerFailure(Kronos.currentTime(), shutdown, false));
         dropCache();
     }
 
     /// Replaces the disk with a new one that has only the initial files.
-    public void renew() {
-        log.storeUntil(Long.MAX_VALUE);
+    public void wipe() {
+        log.persistUntil(Long.MAX_VALUE);
         dropCache();
         holes.clear();
-        reserved.clear();
-        first.restore();
+        reservedBlocks.clear();
+        initialFiles.restore();
     }
 
     /// Simulates a power failure, which loses some or all of the unsynced changes.
     public void powerOff() {
         long now = Kronos.currentTime();
         var host = guest.host().id().name();
-        disks.beforeCrash(host, ++crashes);
-        writeback.expire();
-        var outcome = log.powerOff(chance, chance.nextInt(4) == 0);
-        var unsynced = files.values().stream().filter(file -> !file.isStored()).toList();
-        var paths = unsynced.isEmpty() ? Map.<Object, String>of() : names.names();
+        disks.beforeCrash(host, ++crashCount);
+        writeback.writeBackExpired();
+        var outcome = log.powerOff(random, random.nextInt(4) == 0);
+        var unsynced = files.values().stream().filter(file -> !file.isDurable()).toList();
+        var paths = unsynced.isEmpty() ? Map.<Object, String>of() : directoryEntries.names();
         var named = Set.copyOf(paths.keySet());
-        names.undo(outcome.lost());
+        directoryEntries.undo(outcome.lost());
         if (!unsynced.isEmpty() && !outcome.lost().isEmpty()) {
-            names.names().forEach(paths::putIfAbsent);
+            directoryEntries.names().forEach(paths::putIfAbsent);
         }
         var discarded = new DiskLossCollector(unsynced.size());
         discarded.addDirectoryEntries(
                 outcome.lost().stream().flatMap(it -> it.report().stream()).toList());
         for (var file : unsynced) {
-            var losses = file.lose(now, outcome.failure(), !named.contains(file.key()));
+            var losses =
+                    file.applyPowerFailure(now, outcome.failure(), !named.contains(file.key()));
             if (paths.containsKey(file.key())) {
                 discarded.add(paths.get(file.key()), losses);
             }
@@ -588,6 +603,10 @@ public final class ProgramDisk implements Disk {
         dropCache();
         disks.afterCrash(
                 new DiskLoss(
-                        host, crashes, new SimTime(now), discarded.changes(), discarded.omitted()));
+                        host,
+                        crashCount,
+                        new SimTime(now),
+                        discarded.changes(),
+                        discarded.omittedChanges()));
     }
 }

@@ -23,14 +23,14 @@ public final class RootDirectory implements HostFileSystem {
 
     private static final String ROOT = "/";
     private static final String JDK = System.getProperty("java.home");
-    private static final String ITSELF = "/.";
+    private static final String DOT_SUFFIX = "/.";
 
     /// `MAXSYMLINKS` of Linux.
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_SYMLINKS = 40;
 
     private static final List<String> JVM_CLASS_PATH =
             Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                    .map(place -> LibraryDirectory.real(Path.of(place)))
+                    .map(place -> LibraryDirectory.realPath(Path.of(place)))
                     .toList();
 
     private static final ClassPathJars JVM_JARS = new ClassPathJars(JVM_CLASS_PATH);
@@ -38,13 +38,13 @@ public final class RootDirectory implements HostFileSystem {
     private final String root;
 
     /// The real directories that are visible at their own paths.
-    private final List<String> shared = new ArrayList<>(List.of(NULL_DEVICE));
+    private final List<String> sharedDirectories = new ArrayList<>(List.of(NULL_DEVICE));
 
     private final LibraryDirectory libraries;
     private ApplicationDirectory application;
 
     /// The real paths of generated files, by name.
-    private final Map<String, String> defaults = new TreeMap<>();
+    private final Map<String, String> defaultFiles = new TreeMap<>();
 
     private Map<String, String> devices = Map.of();
 
@@ -56,12 +56,12 @@ public final class RootDirectory implements HostFileSystem {
         this.root = FileTree.canonical(root);
         this.libraries = new LibraryDirectory(classPath);
         this.mayHaveLinks = mayHaveLinks(Path.of(this.root));
-        shared.add(JDK);
-        Stream.concat(classPath.stream().map(LibraryDirectory::real), JVM_CLASS_PATH.stream())
+        sharedDirectories.add(JDK);
+        Stream.concat(classPath.stream().map(LibraryDirectory::realPath), JVM_CLASS_PATH.stream())
                 .filter(place -> !ClassPathJars.isJar(place))
                 .flatMap(place -> Stream.of(place, FileTree.canonical(place)))
                 .distinct()
-                .forEach(shared::add);
+                .forEach(sharedDirectories::add);
         showApplication(List.of());
     }
 
@@ -81,7 +81,7 @@ public final class RootDirectory implements HostFileSystem {
     /// Shows a real file under a name, unless the root has its own.
     void addDefault(String name, Path file) {
         if (!Files.exists(Path.of(entry(name)), LinkOption.NOFOLLOW_LINKS)) {
-            defaults.put(name, file.toString());
+            defaultFiles.put(name, file.toString());
         }
     }
 
@@ -98,7 +98,7 @@ public final class RootDirectory implements HostFileSystem {
     }
 
     @Override
-    public void expectLinks() {
+    public void beforeSymlinkCreation() {
         mayHaveLinks = true;
     }
 
@@ -109,14 +109,14 @@ public final class RootDirectory implements HostFileSystem {
 
     @Override
     public String entry(String name) {
-        return name.endsWith(ITSELF)
-                ? resolve(name.substring(0, name.length() - ITSELF.length()), true)
+        return name.endsWith(DOT_SUFFIX)
+                ? resolve(name.substring(0, name.length() - DOT_SUFFIX.length()), true)
                 : resolve(name, false);
     }
 
     private String resolve(String name, boolean followsLast) {
-        var real = locate(normal(name));
-        return mayHaveLinks && (isOwn(real) || name.contains(".."))
+        var real = locate(normalise(name));
+        return mayHaveLinks && (isModifiable(real) || name.contains(".."))
                 ? walk(name, followsLast)
                 : real;
     }
@@ -132,11 +132,11 @@ public final class RootDirectory implements HostFileSystem {
                 reached = reached.substring(0, Math.max(0, reached.lastIndexOf('/')));
             } else if (!component.equals(".")) {
                 var next = reached + ROOT + component;
-                var target = followsLast || !rest.isEmpty() ? target(locate(next)) : null;
+                var target = followsLast || !rest.isEmpty() ? linkTarget(locate(next)) : null;
                 if (target == null) {
                     reached = next;
-                } else if (++links > MOST_LINKS) {
-                    return LOOP;
+                } else if (++links > MAX_SYMLINKS) {
+                    return SYMLINK_LOOP_PATH;
                 } else {
                     components(target).reversed().forEach(rest::addFirst);
                     reached = target.startsWith(ROOT) ? "" : reached;
@@ -151,10 +151,10 @@ public final class RootDirectory implements HostFileSystem {
     }
 
     /// The target of a symbolic link in the root; null for anything else.
-    private String target(String real) {
+    private String linkTarget(String real) {
         try {
-            return isOwn(real) && Files.isSymbolicLink(Path.of(real))
-                    ? HostFileSystem.target(Files.readSymbolicLink(Path.of(real)).toString())
+            return isModifiable(real) && Files.isSymbolicLink(Path.of(real))
+                    ? HostFileSystem.linkTarget(Files.readSymbolicLink(Path.of(real)).toString())
                     : null;
         } catch (IOException | InvalidPathException e) {
             return null; // The program's own call fails on it, too.
@@ -169,36 +169,41 @@ public final class RootDirectory implements HostFileSystem {
         if (isBelow(List.of(JAVA_HOME), whole)) {
             return JDK + whole.substring(JAVA_HOME.length());
         }
-        var other = defaults.containsKey(whole) ? defaults.get(whole) : libraries.real(whole);
-        other = other == null ? application.real(whole) : other;
+        var other =
+                defaultFiles.containsKey(whole)
+                        ? defaultFiles.get(whole)
+                        : libraries.realPath(whole);
+        other = other == null ? application.realPath(whole) : other;
         if (other != null) {
             return other;
         }
-        return isBelow(shared, whole) || libraries.hasJar(whole) || JVM_JARS.contains(whole)
+        return isBelow(sharedDirectories, whole)
+                        || libraries.hasJar(whole)
+                        || JVM_JARS.contains(whole)
                 ? whole
                 : whole.equals(ROOT) ? root : root + whole;
     }
 
     @Override
-    public String seen(String real) {
-        for (var file : defaults.entrySet()) {
+    public String visiblePath(String real) {
+        for (var file : defaultFiles.entrySet()) {
             if (file.getValue().equals(real)) {
                 return file.getKey();
             }
         }
-        if (isBelow(List.of(JDK), real) && !isOwn(real)) {
+        if (isBelow(List.of(JDK), real) && !isModifiable(real)) {
             return JAVA_HOME + real.substring(JDK.length());
         }
         return real.equals(root)
                 ? ROOT
                 : real.startsWith(root + ROOT)
                         ? real.substring(root.length())
-                        : application.seen(real);
+                        : application.visiblePath(real);
     }
 
     @Override
-    public boolean isOwn(String real) {
-        return real.equals(root) || real.startsWith(root + ROOT) || real.equals(LOOP);
+    public boolean isModifiable(String real) {
+        return real.equals(root) || real.startsWith(root + ROOT) || real.equals(SYMLINK_LOOP_PATH);
     }
 
     private static boolean isBelow(List<String> places, String name) {
@@ -212,7 +217,7 @@ public final class RootDirectory implements HostFileSystem {
     }
 
     /// The absolute name without `.` and `..`, so that nothing leads out of the root.
-    private static String normal(String name) {
+    private static String normalise(String name) {
         if (name.startsWith(ROOT) && !name.contains("/.") && !name.contains("//")) {
             return name.length() > 1 && name.endsWith(ROOT)
                     ? name.substring(0, name.length() - 1)

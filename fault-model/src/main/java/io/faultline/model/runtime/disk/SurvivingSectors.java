@@ -14,10 +14,10 @@ sealed interface SurvivingSectors {
     int SECTOR = 512;
 
     /// The order of the first change that the sector with a given byte has lost.
-    long firstLost(long position);
+    long firstLostSequence(long position);
 
     /// The first change that the length of the file has lost.
-    InOrder length();
+    InOrder firstLostLengthChange();
 
     /// @param changes the unsynced changes to the file's data, in order
     /// @param isDeleted whether the file had no name when the power failed
@@ -46,9 +46,9 @@ sealed interface SurvivingSectors {
 
     /// Writeback went in the order of the writes, and stopped in one of them.
     ///
-    /// @param order the order of that write
-    /// @param border where it is torn; 0 if all of it is lost
-    record InOrder(long order, long border) implements SurvivingSectors {
+    /// @param sequence the order of that write
+    /// @param tearOffset where it is torn; 0 if all of it is lost
+    record InOrder(long sequence, long tearOffset) implements SurvivingSectors {
 
         static InOrder draw(List<FileChange> changes, PowerFailure failure, Tearing tearing) {
             int kept = failure.random().nextInt(changes.size() + 1);
@@ -63,16 +63,16 @@ sealed interface SurvivingSectors {
             if (!tearing.isPossible(torn, border / PAGE)) {
                 border -= border % PAGE;
             }
-            return new InOrder(torn.order(), border > torn.from() ? border : 0);
+            return new InOrder(torn.sequence(), border > torn.from() ? border : 0);
         }
 
         @Override
-        public long firstLost(long position) {
-            return position < border ? order + 1 : order;
+        public long firstLostSequence(long position) {
+            return position < tearOffset ? sequence + 1 : sequence;
         }
 
         @Override
-        public InOrder length() {
+        public InOrder firstLostLengthChange() {
             return this;
         }
     }
@@ -80,16 +80,17 @@ sealed interface SurvivingSectors {
     /// Each page, and the length, was written back independently.
     ///
     /// @param pages looked up by number, never iterated
-    record AnyOrder(Map<Long, Page> pages, InOrder length) implements SurvivingSectors {
+    record AnyOrder(Map<Long, Page> pages, InOrder firstLostLengthChange)
+            implements SurvivingSectors {
 
         private static final int ALL_SECTORS = (1 << PAGE / SECTOR) - 1;
 
         private static final class Page {
             private int changes;
-            private long firstLost;
+            private long firstLostSequence;
 
             /// One bit for each sector that has the latest version nevertheless.
-            private int current;
+            private int upToDateSectorMask;
         }
 
         static AnyOrder draw(List<FileChange> changes, PowerFailure failure, Tearing tearing) {
@@ -100,9 +101,13 @@ sealed interface SurvivingSectors {
                     var page =
                             pages.computeIfAbsent(
                                     number,
-                                    it -> page(failure, rarity, tearing.isPossible(change, it)));
+                                    it ->
+                                            drawPage(
+                                                    failure,
+                                                    rarity,
+                                                    tearing.isPossible(change, it)));
                     if (failure.oneIn(++page.changes)) { // Reservoir sampling.
-                        page.firstLost = change.order();
+                        page.firstLostSequence = change.sequence();
                     }
                 }
             }
@@ -111,22 +116,24 @@ sealed interface SurvivingSectors {
                     pages, InOrder.draw(failure.oneIn(2) ? growth : List.of(), failure, tearing));
         }
 
-        private static Page page(PowerFailure failure, int rarity, boolean canTear) {
+        private static Page drawPage(PowerFailure failure, int rarity, boolean canTear) {
             var page = new Page();
             if (!failure.oneIn(rarity)) {
-                page.current = ALL_SECTORS;
+                page.upToDateSectorMask = ALL_SECTORS;
             } else if (failure.oneIn(4)) {
                 int sectors = failure.random().nextInt(ALL_SECTORS);
-                page.current = canTear ? sectors : 0;
+                page.upToDateSectorMask = canTear ? sectors : 0;
             }
             return page;
         }
 
         @Override
-        public long firstLost(long position) {
+        public long firstLostSequence(long position) {
             var page = pages.get(position / PAGE);
             int sector = (int) (position % PAGE / SECTOR);
-            return (page.current >> sector & 1) == 0 ? page.firstLost : PowerFailure.NOTHING_LOST;
+            return (page.upToDateSectorMask >> sector & 1) == 0
+                    ? page.firstLostSequence
+                    : PowerFailure.NOTHING_LOST;
         }
     }
 }

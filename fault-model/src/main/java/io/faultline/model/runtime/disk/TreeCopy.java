@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /// and holes in files stay holes.
 final class TreeCopy {
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     private TreeCopy() {}
 
@@ -22,7 +22,7 @@ final class TreeCopy {
                 if (entry.getValue().isDirectory()) {
                     Files.createDirectories(copy);
                 } else if (entry.getValue().isSymbolicLink()) {
-                    Files.createSymbolicLink(copy, target(root, entry.getKey()));
+                    Files.createSymbolicLink(copy, relocatedLinkTarget(root, entry.getKey()));
                 } else {
                     copyFile(entry.getKey(), Files.createFile(copy));
                 }
@@ -34,9 +34,9 @@ final class TreeCopy {
 
     /// For a program, `/` is its root directory. Its links must lead to the same files in the copy,
     /// and not to those of this machine.
-    private static Path target(Path root, Path link) throws IOException {
+    private static Path relocatedLinkTarget(Path root, Path link) throws IOException {
         var directory = Path.of("/").resolve(root.relativize(link.getParent()));
-        var target = HostFileSystem.target(Files.readSymbolicLink(link).toString());
+        var target = HostFileSystem.linkTarget(Files.readSymbolicLink(link).toString());
         var relative = directory.relativize(directory.resolve(target).normalize());
         return relative.toString().isEmpty() ? Path.of(".") : relative;
     }
@@ -47,8 +47,8 @@ final class TreeCopy {
         try {
             source.findHoles(from.toString());
             long size = source.size();
-            for (long at = source.nextData(0); at < size; at = source.nextData(at + BUFFER)) {
-                copy.write(source.read(at, BUFFER), 0, at);
+            for (long at = source.nextData(0); at < size; at = source.nextData(at + BUFFER_SIZE)) {
+                copy.write(source.read(at, BUFFER_SIZE), 0, at);
             }
             copy.setSize(size);
         } finally {

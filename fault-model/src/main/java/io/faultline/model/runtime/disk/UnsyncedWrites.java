@@ -20,9 +20,9 @@ import java.util.Optional;
 final class UnsyncedWrites {
 
     /// Replaced bytes are kept in pieces of this size at most, without the holes between them.
-    private static final int EXTENT = 1 << 16;
+    private static final int MAX_EXTENT_BYTES = 1 << 16;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_BYTES = {};
 
     private final Inode inode;
     private final RealFile file;
@@ -41,16 +41,16 @@ final class UnsyncedWrites {
     private final List<MappedRegion> mappings = new ArrayList<>(0);
 
     /// The length is durable up to the change with this order.
-    private long lengthSynced;
+    private long lengthSyncedSequence;
 
     /// The call in progress; it has no order yet.
-    private FileChange announced;
+    private FileChange pendingChange;
 
     /// The whole pages that an fsync covers, and the order of the last change before it.
-    record Sync(long from, long to, long order) {
+    record Sync(long from, long to, long sequence) {
 
         boolean covers(FileChange change) {
-            return change.order() <= order && change.overlaps(from, to);
+            return change.sequence() <= sequence && change.overlaps(from, to);
         }
     }
 
@@ -58,7 +58,7 @@ final class UnsyncedWrites {
     UnsyncedWrites(Inode inode, String path, MetadataLog log, Map<Inode, Holes> holes) {
         this.inode = inode;
         this.file = new RealFile(path);
-        this.key = FileTree.key(Path.of(path));
+        this.key = FileTree.fileKey(Path.of(path));
         this.log = log;
         this.holes = holes;
     }
@@ -75,24 +75,24 @@ final class UnsyncedWrites {
     /// Saves what a call is about to replace.
     ///
     /// @param path by which it can be opened now
-    /// @param length [Disk#ALL] if the call sets the length of the file to `from`
-    void announce(long time, String path, long from, long length) {
+    /// @param length [Disk#WHOLE_FILE] if the call sets the length of the file to `from`
+    void beginChange(long time, String path, long from, long length) {
         long size = file.size();
         long to = end(from, length);
-        collectStores(time, from, to);
+        collectMappedWrites(time, from, to);
         long end = Math.min(size, to);
-        boolean skipsHoles = length == Disk.ALL && end - from > EXTENT;
+        boolean skipsHoles = length == Disk.WHOLE_FILE && end - from > MAX_EXTENT_BYTES;
         if (skipsHoles) {
             file.findHoles(path);
         }
         var before = new ArrayList<Extent>(1);
         long at = skipsHoles ? file.nextData(from) : from;
         while (at < end) {
-            before.add(new Extent(at, file.read(at, (int) Math.min(EXTENT, end - at))));
-            at = skipsHoles ? file.nextData(at + EXTENT) : at + EXTENT;
+            before.add(new Extent(at, file.read(at, (int) Math.min(MAX_EXTENT_BYTES, end - at))));
+            at = skipsHoles ? file.nextData(at + MAX_EXTENT_BYTES) : at + MAX_EXTENT_BYTES;
         }
-        announced =
-                length == Disk.ALL
+        pendingChange =
+                length == Disk.WHOLE_FILE
                         ? new FileChange(
                                 Kind.RESIZE,
                                 0,
@@ -101,7 +101,7 @@ final class UnsyncedWrites {
                                 from,
                                 size,
                                 before,
-                                NOTHING,
+                                NO_BYTES,
                                 Optional.empty())
                         : new FileChange(
                                 Kind.WRITE,
@@ -111,7 +111,7 @@ final class UnsyncedWrites {
                                 to,
                                 size,
                                 before,
-                                NOTHING,
+                                NO_BYTES,
                                 holesIn(from, to));
     }
 
@@ -126,31 +126,32 @@ final class UnsyncedWrites {
     }
 
     /// How many bytes can be written at a position before a new block is needed.
-    long allocatedFrom(long position) {
+    long allocatedBytesFrom(long position) {
         long end = Math.ceilDiv(file.size(), PAGE) * PAGE;
         if (position >= end) {
             return 0;
         }
         var sparse = holes.get(inode);
-        return Math.min(end, sparse == null ? end : sparse.next(position)) - position;
+        return Math.min(end, sparse == null ? end : sparse.nextHoleOffset(position)) - position;
     }
 
     /// The announced call has succeeded.
-    void changed() {
-        var call = announced;
+    void completeChange() {
+        var call = pendingChange;
         Invariants.check(call != null, "each change of a file is announced once");
-        announced = null;
-        if (call.isResize() && call.from() != call.size()) {
-            resizeHoles(call.size(), call.from());
-            mappings.forEach(mapping -> mapping.truncated(call.from()));
-            add(call, log.addResize(call.time(), inode), NOTHING);
+        pendingChange = null;
+        if (call.isResize() && call.from() != call.sizeBefore()) {
+            resizeHoles(call.sizeBefore(), call.from());
+            mappings.forEach(mapping -> mapping.onTruncate(call.from()));
+            add(call, log.addResize(call.time(), inode), NO_BYTES);
         } else if (call.to() > call.from()) {
-            if (call.from() > call.size()) {
-                resizeHoles(call.size(), call.from());
+            if (call.from() > call.sizeBefore()) {
+                resizeHoles(call.sizeBefore(), call.from());
             }
-            dirtied(call.from(), call.to());
-            int quoted = (int) Math.min(DiskLossCollector.QUOTED, call.to() - call.from());
-            add(call, log.nextOrder(), file.read(call.from(), quoted));
+            markDirty(call.from(), call.to());
+            int quoted =
+                    (int) Math.min(DiskLossCollector.MAX_QUOTED_BYTES, call.to() - call.from());
+            add(call, log.nextSequence(), file.read(call.from(), quoted));
         }
     }
 
@@ -162,35 +163,36 @@ final class UnsyncedWrites {
                         call.time(),
                         call.from(),
                         call.to(),
-                        call.size(),
-                        call.before(),
+                        call.sizeBefore(),
+                        call.replacedExtents(),
                         head,
                         call.holes()));
     }
 
     private void resizeHoles(long before, long after) {
         if (after > before || holes.containsKey(inode)) {
-            holes.computeIfAbsent(inode, _ -> new Holes()).resized(before, after);
+            holes.computeIfAbsent(inode, _ -> new Holes()).onResize(before, after);
         }
     }
 
-    private void dirtied(long from, long to) {
+    private void markDirty(long from, long to) {
         log.touch(inode);
         if (holes.containsKey(inode)) {
-            holes.get(inode).written(from, to);
+            holes.get(inode).onWrite(from, to);
         }
-        mappings.forEach(mapping -> mapping.written(from, to - from));
+        mappings.forEach(mapping -> mapping.onWrite(from, to - from));
         redirty(from, to);
     }
 
     /// A page that is dirty again is written back whole, with the bytes of a failed fsync.
     private void redirty(long from, long to) {
-        if (!failed.isEmpty() && dirty.addAll(extract(failed, pages(from, to, Long.MAX_VALUE)))) {
-            dirty.sort(Comparator.comparingLong(FileChange::order));
+        if (!failed.isEmpty()
+                && dirty.addAll(extract(failed, pageAlignedSync(from, to, Long.MAX_VALUE)))) {
+            dirty.sort(Comparator.comparingLong(FileChange::sequence));
         }
     }
 
-    private static Sync pages(long from, long to, long order) {
+    private static Sync pageAlignedSync(long from, long to, long order) {
         long end = to > Long.MAX_VALUE - PAGE ? Long.MAX_VALUE : Math.ceilDiv(to, PAGE) * PAGE;
         return new Sync(from / PAGE * PAGE, end, order);
     }
@@ -219,26 +221,26 @@ final class UnsyncedWrites {
 
     /// Records the stores to mapped pages in a range as changes. Doing so before each write keeps
     /// both kinds of change to a page in their order.
-    private void collectStores(long time, long from, long to) {
+    private void collectMappedWrites(long time, long from, long to) {
         for (var mapping : mappings) {
-            mapping.findStores(
+            mapping.findDirtyPages(
                     from,
                     to,
                     (at, before) -> {
                         long end = at + before.length;
                         var filled = holesIn(at, end);
-                        dirtied(at, end);
+                        markDirty(at, end);
                         var replaced = List.of(new Extent(at, before));
                         dirty.add(
                                 new FileChange(
                                         Kind.STORES,
-                                        log.nextOrder(),
+                                        log.nextSequence(),
                                         time,
                                         at,
                                         end,
                                         end,
                                         replaced,
-                                        NOTHING,
+                                        NO_BYTES,
                                         filled));
                     });
         }
@@ -246,12 +248,12 @@ final class UnsyncedWrites {
 
     /// Begins an fsync of a range of bytes.
     Sync beginSync(long time, long from, long length) {
-        collectStores(time, from, end(from, length));
-        return pages(from, end(from, length), log.nextOrder());
+        collectMappedWrites(time, from, end(from, length));
+        return pageAlignedSync(from, end(from, length), log.nextSequence());
     }
 
     /// How many bytes an fsync has to write. Setting the length of a file writes no data.
-    long bytes(Sync sync) {
+    long bytesToWrite(Sync sync) {
         return dirty.stream()
                 .filter(sync::covers)
                 .mapToLong(it -> Math.min(it.to(), sync.to) - Math.max(it.from(), sync.from))
@@ -266,22 +268,22 @@ final class UnsyncedWrites {
     /// An fsync has succeeded.
     void complete(Sync sync) {
         syncLength(sync);
-        log.commit(lengthSynced);
+        log.commit(lengthSyncedSequence);
         extract(dirty, sync);
         int resizes = 0;
         while (resizes < dirty.size()
                 && dirty.get(resizes).isResize()
-                && dirty.get(resizes).order() <= sync.order) {
+                && dirty.get(resizes).sequence() <= sync.sequence) {
             resizes++;
         }
-        forget(resizes);
+        dropOldestChanges(resizes);
     }
 
     private void syncLength(Sync sync) {
         for (var change : dirty) {
-            if (change.isResize() && change.order() <= sync.order
+            if (change.isResize() && change.sequence() <= sync.sequence
                     || change.grows() && sync.covers(change)) {
-                lengthSynced = Math.max(lengthSynced, change.order());
+                lengthSyncedSequence = Math.max(lengthSyncedSequence, change.sequence());
             }
         }
     }
@@ -291,7 +293,7 @@ final class UnsyncedWrites {
         syncLength(sync);
         failed.addAll(extract(dirty, sync));
         for (var later : List.copyOf(dirty)) {
-            if (!later.isResize() && later.order() > sync.order) {
+            if (!later.isResize() && later.sequence() > sync.sequence) {
                 redirty(later.from(), later.to());
             }
         }
@@ -307,20 +309,20 @@ final class UnsyncedWrites {
     }
 
     /// Changes from before a time are on the disk, since the operating system has stored them.
-    void storeUntil(long time) {
+    void persistUntil(long time) {
         int count = 0;
         while (count < dirty.size() && dirty.get(count).time() < time) {
             count++;
         }
-        forget(count);
+        dropOldestChanges(count);
     }
 
     /// The oldest changes are durable.
-    private void forget(int count) {
+    private void dropOldestChanges(int count) {
         var durable = dirty.subList(0, count);
         for (var change : durable) {
             if (change.isResize()) {
-                extract(failed, new Sync(change.from(), Long.MAX_VALUE, change.order()));
+                extract(failed, new Sync(change.from(), Long.MAX_VALUE, change.sequence()));
             }
         }
         durable.clear();
@@ -331,7 +333,7 @@ final class UnsyncedWrites {
     }
 
     /// Whether a power failure cannot change the file.
-    boolean isStored() {
+    boolean isDurable() {
         return dirty.isEmpty() && failed.isEmpty() && mappings.isEmpty();
     }
 
@@ -343,23 +345,25 @@ final class UnsyncedWrites {
     }
 
     void unmap(long time, MappedRegion mapping) {
-        collectStores(time, mapping.from(), mapping.from() + mapping.length());
+        collectMappedWrites(time, mapping.from(), mapping.from() + mapping.length());
         mappings.remove(mapping);
     }
 
     /// Leaves in the file what a power failure leaves.
     ///
     /// @return the changes that are lost, wholly or in part
-    List<FileRollback.Loss> lose(long time, PowerFailure failure, boolean isDeleted) {
-        collectStores(time, 0, Long.MAX_VALUE);
+    List<FileRollback.Loss> applyPowerFailure(long time, PowerFailure failure, boolean isDeleted) {
+        collectMappedWrites(time, 0, Long.MAX_VALUE);
         long size = file.size();
-        var losses = new FileRollback(file, dirty, failed, lengthSynced, failure, isDeleted).run();
+        var losses =
+                new FileRollback(file, dirty, failed, lengthSyncedSequence, failure, isDeleted)
+                        .run();
         if (file.size() < size) {
             resizeHoles(size, file.size());
         }
         if (losses.stream()
-                .anyMatch(
-                        it -> it.change().isResize() && it.change().from() < it.change().size())) {
+                .anyMatch(it ->
+                        it.change().isResize() && it.change().from() < it.change().sizeBefore())) {
             holes.remove(inode); // Data is back where holes may have been made since.
         } else {
             losses.forEach(this::reopenHoles);
@@ -396,7 +400,7 @@ final class UnsyncedWrites {
             var one = file.read(where, 1);
             one[0] ^= (byte) (1 << random.nextInt(Byte.SIZE));
             file.write(one, 0, where);
-            mappings.forEach(mapping -> mapping.written(where, 1));
+            mappings.forEach(mapping -> mapping.onWrite(where, 1));
         }
     }
 

@@ -17,76 +17,78 @@ final class Writeback {
 
     /// The age at which changes are durable without fsync: Linux's `dirty_expire_centisecs`, and
     /// for the journal XFS's `xfssyncd_centisecs`.
-    private static final long EXPIRY = 30_000_000_000L;
+    private static final long DIRTY_EXPIRY_NANOS = 30_000_000_000L;
 
     /// How often file calls catch up, in nanoseconds.
-    private static final long SWEEP = 1_000_000_000;
+    private static final long SWEEP_INTERVAL_NANOS = 1_000_000_000;
 
     private final Node host;
     private final Collection<UnsyncedWrites> files;
     private final MetadataLog log;
     private final WritebackErrors errors;
-    private final Consumer<Runnable> events;
-    private long swept;
+    private final Consumer<Runnable> postEvent;
+    private long lastSweepAt;
     private boolean watchesMappings;
     private boolean watchesExpiry;
 
     /// @param files a live view of the page cache
-    /// @param events posts an event that runs its argument
+    /// @param postEvent posts an event that runs its argument
     Writeback(
             Node host,
             Collection<UnsyncedWrites> files,
             MetadataLog log,
             WritebackErrors errors,
-            Consumer<Runnable> events) {
+            Consumer<Runnable> postEvent) {
         this.host = host;
         this.files = files;
         this.log = log;
         this.errors = errors;
-        this.events = events;
-        host.storage().beforeErrors(this::expireOnTime);
+        this.postEvent = postEvent;
+        host.storage().addErrorListener(this::sweepAndScheduleExpiry);
         if (host.storage().isFailing()) {
-            expireOnTime();
+            sweepAndScheduleExpiry();
         }
     }
 
     /// Writes back what has expired by now.
-    void expire() {
-        swept = Kronos.currentTime();
-        long expired = swept - EXPIRY;
-        log.storeUntil(expired);
+    void writeBackExpired() {
+        lastSweepAt = Kronos.currentTime();
+        long expired = lastSweepAt - DIRTY_EXPIRY_NANOS;
+        log.persistUntil(expired);
         for (var file : files) {
             if (host.storage().isFailing() && file.dirtySince() < expired) {
                 write(file);
             }
-            file.storeUntil(expired);
+            file.persistUntil(expired);
         }
     }
 
-    void expireIfDue() {
-        if (Kronos.currentTime() - swept >= SWEEP) {
-            expire();
+    void sweepIfDue() {
+        if (Kronos.currentTime() - lastSweepAt >= SWEEP_INTERVAL_NANOS) {
+            writeBackExpired();
         }
     }
 
     /// Catches up, and wakes at each further expiry for as long as the disk is failing.
-    private void expireOnTime() {
-        expire();
+    private void sweepAndScheduleExpiry() {
+        writeBackExpired();
         if (!watchesExpiry) {
             watchesExpiry = true;
             long oldest =
-                    files.stream().mapToLong(UnsyncedWrites::dirtySince).reduce(swept, Math::min);
+                    files.stream()
+                            .mapToLong(UnsyncedWrites::dirtySince)
+                            .reduce(lastSweepAt, Math::min);
             Kronos.after(
-                    oldest + EXPIRY + 1 - swept,
+                    oldest + DIRTY_EXPIRY_NANOS + 1 - lastSweepAt,
                     Turn.TIMER.ofNobody(),
-                    () -> events.accept(this::wake));
+                    () -> postEvent.accept(this::wake));
         }
     }
 
     private void wake() {
         watchesExpiry = false;
         if (host.storage().isFailing()) {
-            expireOnTime();
+            sweepAndScheduleExpiry();
         }
     }
 
@@ -95,7 +97,10 @@ final class Writeback {
         if (!watchesMappings) {
             watchesMappings = true;
             host.clock()
-                    .timer(EXPIRY, Turn.TIMER.ofNobody(), () -> events.accept(this::writeMapped));
+                    .timer(
+                            DIRTY_EXPIRY_NANOS,
+                            Turn.TIMER.ofNobody(),
+                            () -> postEvent.accept(this::writeMapped));
         }
     }
 
@@ -110,8 +115,8 @@ final class Writeback {
 
     /// Writes all dirty pages of a file. If that fails, they are clean all the same.
     void write(UnsyncedWrites file) {
-        var sync = file.beginSync(Kronos.currentTime(), 0, Disk.ALL);
-        if (file.bytes(sync) == 0 || host.storage().tryTransfer()) {
+        var sync = file.beginSync(Kronos.currentTime(), 0, Disk.WHOLE_FILE);
+        if (file.bytesToWrite(sync) == 0 || host.storage().tryTransfer()) {
             file.complete(sync);
         } else {
             file.fail(sync);

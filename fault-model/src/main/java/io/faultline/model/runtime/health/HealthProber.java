@@ -31,12 +31,12 @@ public class HealthProber {
     private final Target target;
     private final RandomStream jitter;
     private State state = State.STOPPED;
-    private long started;
+    private long startedAt;
     private int failures;
     private int restarts;
 
     /// The number of the probe that runs or is due. Events of earlier ones are ignored.
-    private int probe;
+    private int probeNumber;
 
     private Optional<HttpProbe> request = Optional.empty();
     private Optional<Runnable> killCommand = Optional.empty();
@@ -80,7 +80,7 @@ public class HealthProber {
     @NonEvent
     public void start() {
         state = State.STARTING;
-        started = Kronos.currentTime();
+        startedAt = Kronos.currentTime();
         failures = 0;
         scheduleProbe();
     }
@@ -89,19 +89,19 @@ public class HealthProber {
     @NonEvent
     public void stop() {
         state = State.STOPPED;
-        probe++;
+        probeNumber++;
         abandonProbe();
     }
 
     @NonEvent
     private boolean isInStartPeriod() {
         return state == State.STARTING
-                && Kronos.currentTime() - started < check.startPeriod().toNanos();
+                && Kronos.currentTime() - startedAt < check.startPeriod().toNanos();
     }
 
     @NonEvent
     private void scheduleProbe() {
-        int number = ++probe;
+        int number = ++probeNumber;
         var delay = isInStartPeriod() ? check.startInterval() : check.interval();
         Kronos.after(delay.toNanos(), Turn.TIMER.ofNobody(), () -> this.beginProbe(number));
     }
@@ -116,7 +116,7 @@ public class HealthProber {
 
     @Event
     void beginProbe(int number) {
-        if (number != probe) {
+        if (number != probeNumber) {
             return;
         }
         abandonProbe();
@@ -154,7 +154,7 @@ public class HealthProber {
 
     @Event
     void timeOut(int number) {
-        if (number == probe) {
+        if (number == probeNumber) {
             abandonProbe();
             fail("no result within " + SimTime.format(check.timeout().toNanos()));
         }
@@ -162,7 +162,7 @@ public class HealthProber {
 
     @Event
     void endProbe(int number, Optional<String> failure) {
-        if (number == probe) {
+        if (number == probeNumber) {
             killCommand = Optional.empty();
             failure.ifPresentOrElse(this::fail, this::pass);
         }
@@ -191,7 +191,7 @@ public class HealthProber {
 
     @NonEvent
     private void restart(String reason, Backoff backoff) {
-        restarts = Kronos.currentTime() - started < BACKOFF_RESET ? restarts + 1 : 1;
+        restarts = Kronos.currentTime() - startedAt < BACKOFF_RESET ? restarts + 1 : 1;
         target.restart(reason, backoff.jitter().vary(backoff.after(restarts), jitter));
     }
 

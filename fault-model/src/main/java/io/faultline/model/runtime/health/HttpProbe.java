@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// whole response, so that the server sees no reset.
 final class HttpProbe {
 
-    private static final int CHUNK = 4096;
+    private static final int CHUNK_SIZE = 4096;
 
     /// The length of `HTTP/1.1 200`.
     private static final int STATUS_END = 12;
@@ -37,7 +37,7 @@ final class HttpProbe {
         this.request = request;
         this.result = result;
         socket = network.tcp();
-        socket.watch(later);
+        socket.addReadinessListener(later);
         socket.connect(Address.LOOPBACK, request.port());
     }
 
@@ -46,9 +46,9 @@ final class HttpProbe {
         if (isClosed || !isSent && !send()) {
             return;
         }
-        var bytes = new byte[CHUNK];
-        int count = socket.read(bytes, 0, CHUNK);
-        for (; count > 0; count = socket.read(bytes, 0, CHUNK)) {
+        var bytes = new byte[CHUNK_SIZE];
+        int count = socket.read(bytes, 0, CHUNK_SIZE);
+        for (; count > 0; count = socket.read(bytes, 0, CHUNK_SIZE)) {
             readStatus(bytes, count);
         }
         if (count != -Errno.EAGAIN) {
@@ -57,7 +57,7 @@ final class HttpProbe {
     }
 
     private boolean send() {
-        int state = socket.connected();
+        int state = socket.connectResult();
         if (state == 0) {
             var bytes =
                     "GET %s HTTP/1.1\r\nHost: localhost:%s\r\nAccept: */*\r\nConnection: close\r\n\r\n"

@@ -26,15 +26,15 @@ import java.util.stream.Stream;
 final class AgentInstrumentation implements Instrumentation {
 
     /// Where a program sees the agent's jar.
-    private static final String JARS = "/usr/share/java";
+    private static final String JAR_DIRECTORY = "/usr/share/java";
 
     private final AgentSpec spec;
     private final ProcessAgents process;
     private final BootstrapLoader bootstrap;
     private final Consumer<URL> classPath;
     private final Agents.Internals jdk;
-    private final List<ClassFileTransformer> plain = new ArrayList<>();
-    private final List<ClassFileTransformer> retransforming = new ArrayList<>();
+    private final List<ClassFileTransformer> plainTransformers = new ArrayList<>();
+    private final List<ClassFileTransformer> retransformingTransformers = new ArrayList<>();
 
     AgentInstrumentation(
             AgentSpec spec,
@@ -48,7 +48,7 @@ final class AgentInstrumentation implements Instrumentation {
         this.classPath = classPath;
         this.jdk = Agents.Internals.create();
         for (var jar : spec.bootClassPath()) {
-            bootstrap.append(url(Path.of(JARS).resolve(jar).toString()));
+            bootstrap.append(url(Path.of(JAR_DIRECTORY).resolve(jar).toString()));
         }
     }
 
@@ -61,7 +61,7 @@ final class AgentInstrumentation implements Instrumentation {
     }
 
     List<ClassFileTransformer> transformers(boolean canRetransform) {
-        return canRetransform ? retransforming : plain;
+        return canRetransform ? retransformingTransformers : plainTransformers;
     }
 
     @Override
@@ -79,7 +79,8 @@ final class AgentInstrumentation implements Instrumentation {
 
     @Override
     public boolean removeTransformer(ClassFileTransformer transformer) {
-        return plain.remove(transformer) || retransforming.remove(transformer);
+        return plainTransformers.remove(transformer)
+                || retransformingTransformers.remove(transformer);
     }
 
     @Override

@@ -37,7 +37,7 @@ final class HttpConnectionStandIn {
     private HttpConnectionStandIn() {}
 
     /// The class file to transform: it overrides the methods that send a request.
-    static byte[] original() {
+    static byte[] generateClassFile() {
         return ClassFile.of()
                 .build(
                         ClassDesc.of(NAME),

@@ -20,7 +20,7 @@ final class JvmOptionParser {
     private static final String ALL_UNNAMED = "ALL-UNNAMED";
 
     /// The options whose value may be the next word.
-    static final Set<String> WITH_VALUE =
+    static final Set<String> OPTIONS_WITH_VALUE =
             Set.of(
                     "--add-opens",
                     "--add-exports",
@@ -43,12 +43,13 @@ final class JvmOptionParser {
                     "--illegal-native-access=allow",
                     "--sun-misc-unsafe-memory-access=allow");
 
-    private static final List<String> WITH_FREE_TEXT = List.of("-D", "-XX:On", "-javaagent:");
+    private static final List<String> OPTIONS_WITH_FREE_TEXT =
+            List.of("-D", "-XX:On", "-javaagent:");
 
     private static final Set<String> ALL_MODULES =
             Set.of("java.se", "ALL-DEFAULT", "ALL-SYSTEM", "ALL-MODULE-PATH");
 
-    private static final String SHARED_JVM = "all programs share one JVM";
+    private static final String SHARED_JVM_REASON = "all programs share one JVM";
 
     /// A text for the options that begin in one of several ways.
     private record Rule(String text, String... prefixes) {
@@ -96,10 +97,10 @@ final class JvmOptionParser {
                             "--patch-module",
                             "--limit-modules"));
 
-    private static final List<Rule> REASONS =
+    private static final List<Rule> IGNORE_REASONS =
             List.of(
                     new Rule(
-                            SHARED_JVM,
+                            SHARED_JVM_REASON,
                             "-Xms",
                             "-Xmx",
                             "-Xmn",
@@ -164,7 +165,7 @@ final class JvmOptionParser {
         for (var rest = words.iterator(); rest.hasNext(); ) {
             var option = rest.next();
             var parts = option.strip().split("\\s+", 2);
-            if (WITH_VALUE.contains(parts[0])) {
+            if (OPTIONS_WITH_VALUE.contains(parts[0])) {
                 if (parts.length == 1 && !rest.hasNext()) {
                     throw new IllegalArgumentException(option + " must have a value");
                 }
@@ -187,23 +188,23 @@ final class JvmOptionParser {
         if (remedy != null) {
             throw refusal(option, remedy);
         }
-        if (WITH_FREE_TEXT.stream().noneMatch(option::startsWith)
+        if (OPTIONS_WITH_FREE_TEXT.stream().noneMatch(option::startsWith)
                 && option.matches("(?s).*\\s-.*")) {
             throw new IllegalArgumentException(
                     "each item must be one JVM option; got '%s'".formatted(option));
         }
-        var reason = ALWAYS_ON.contains(option) ? null : Rule.find(REASONS, option);
+        var reason = ALWAYS_ON.contains(option) ? null : Rule.find(IGNORE_REASONS, option);
         if (reason != null) {
             ignored.add(new Ignored(option, reason));
         }
         if (option.startsWith("-D")) {
-            property(option);
+            parseProperty(option);
         } else if (reason == null && !ALWAYS_ON.contains(option)) {
             apply(option);
         }
     }
 
-    private void property(String option) {
+    private void parseProperty(String option) {
         var parts = option.substring("-D".length()).split("=", 2);
         if (parts[0].isEmpty() || parts[0].chars().anyMatch(Character::isWhitespace)) {
             throw new IllegalArgumentException(
@@ -217,13 +218,13 @@ final class JvmOptionParser {
         var parts = option.split(option.startsWith("--") ? "=" : ":", 2);
         var value = parts.length == 1 ? "" : parts[1];
         switch (parts[0]) {
-            case "--add-opens" -> access(option, value, true);
-            case "--add-exports" -> access(option, value, false);
+            case "--add-opens" -> parsePackageAccess(option, value, true);
+            case "--add-exports" -> parsePackageAccess(option, value, false);
             case "--add-modules" -> addModules(option, value);
             case "--enable-native-access" -> {}
             case "-ea", "-enableassertions" -> assertions(value, true);
             case "-da", "-disableassertions" -> assertions(value, false);
-            case "-javaagent" -> agent(option, value);
+            case "-javaagent" -> parseAgent(option, value);
             default ->
                     throw refusal(
                             option,
@@ -242,7 +243,7 @@ final class JvmOptionParser {
                         : assertions.with(scope, isEnabled);
     }
 
-    private void agent(String option, String value) {
+    private void parseAgent(String option, String value) {
         var parts = value.split("=", 2);
         if (parts[0].isEmpty()) {
             throw new IllegalArgumentException(
@@ -251,7 +252,7 @@ final class JvmOptionParser {
         agents.add(new Agent(parts[0], parts.length == 1 ? null : parts[1]));
     }
 
-    private void access(String option, String value, boolean isOpen) {
+    private void parsePackageAccess(String option, String value, boolean isOpen) {
         var sides = value.split("=", 2);
         var names = sides[0].split("/");
         if (sides.length != 2 || names.length != 2 || sides[1].isEmpty()) {

@@ -45,7 +45,7 @@ public record JvmOptions(
 
     /// Whether an option takes the next word as its value.
     public static boolean needsValue(String word) {
-        return JvmOptionParser.WITH_VALUE.contains(word.strip());
+        return JvmOptionParser.OPTIONS_WITH_VALUE.contains(word.strip());
     }
 
     /// Splits the value of `JAVA_TOOL_OPTIONS` at white space outside of quotes, as the JVM does.

@@ -20,6 +20,6 @@ public record LaunchSpec(
         List<Path> directories,
         Optional<Instant> startDate) {
 
-    public static final LaunchSpec PLAIN =
+    public static final LaunchSpec DEFAULT =
             new LaunchSpec(JvmOptions.NONE, List.of(), Map.of(), List.of(), Optional.empty());
 }

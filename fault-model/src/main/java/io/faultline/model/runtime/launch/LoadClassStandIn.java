@@ -36,8 +36,8 @@ final class LoadClassStandIn {
     private LoadClassStandIn() {}
 
     /// The class file to transform: its `loadClass` calls the loader's real one.
-    static byte[] original() {
-        var jdk = ClassDesc.of(Agents.Internals.CLASS);
+    static byte[] generateClassFile() {
+        var jdk = ClassDesc.of(Agents.Internals.IMPLEMENTATION_CLASS);
         return CLASS_FILE.build(
                 ClassDesc.of(NAME),
                 type ->
@@ -60,7 +60,7 @@ final class LoadClassStandIn {
     }
 
     /// Makes the transformed method static, so that any loader can take the place of `this`.
-    static byte[] madeStatic(byte[] transformed) {
+    static byte[] makeStatic(byte[] transformed) {
         return CLASS_FILE.transformClass(
                 CLASS_FILE.parse(transformed),
                 (to, element) -> {

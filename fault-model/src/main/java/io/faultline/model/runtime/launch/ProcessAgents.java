@@ -25,11 +25,11 @@ public final class ProcessAgents implements Agents {
 
     private final List<AgentSpec> specs;
     private final BootstrapLoader bootstrap = new BootstrapLoader();
-    private final List<AgentInstrumentation> started = new CopyOnWriteArrayList<>();
+    private final List<AgentInstrumentation> startedAgents = new CopyOnWriteArrayList<>();
     private final List<Class<?>> classes = new ArrayList<>();
 
     /// As in the JVM, a class that a transformer loads is not transformed.
-    private final List<Thread> transforming = new ArrayList<>();
+    private final List<Thread> transformingThreads = new ArrayList<>();
 
     private MethodHandle loadClass;
     private MethodHandle httpConnection;
@@ -49,7 +49,7 @@ public final class ProcessAgents implements Agents {
                         return null;
                     });
             var instrumentation = new AgentInstrumentation(spec, this, bootstrap, classPath);
-            started.add(instrumentation);
+            startedAgents.add(instrumentation);
             var entry = entryPoint(Class.forName(spec.className(), true, loader), spec.method());
             var arguments = new Object[] {spec.argument(), instrumentation};
             entry.setAccessible(true);
@@ -70,12 +70,13 @@ public final class ProcessAgents implements Agents {
 
     /// Only an agent with classes on the bootstrap class path can instrument those of the JDK.
     private void transformStandIns() throws ReflectiveOperationException {
-        var loading = transformed(LoadClassStandIn.NAME, LoadClassStandIn.original());
+        var loading = transformed(LoadClassStandIn.NAME, LoadClassStandIn.generateClassFile());
         if (loading.isPresent()) {
-            var bytes = LoadClassStandIn.madeStatic(loading.get());
+            var bytes = LoadClassStandIn.makeStatic(loading.get());
             loadClass = LoadClassStandIn.method(define(LoadClassStandIn.NAME, bytes));
         }
-        var http = transformed(HttpConnectionStandIn.NAME, HttpConnectionStandIn.original());
+        var http =
+                transformed(HttpConnectionStandIn.NAME, HttpConnectionStandIn.generateClassFile());
         if (http.isPresent()) {
             Agents.Internals.create()
                     .grant(
@@ -97,11 +98,11 @@ public final class ProcessAgents implements Agents {
 
     /// Defines a class without transforming it again.
     private Class<?> define(String name, byte[] bytes) {
-        transforming.add(Thread.currentThread());
+        transformingThreads.add(Thread.currentThread());
         try {
             return bootstrap.define(name, bytes);
         } finally {
-            transforming.remove(Thread.currentThread());
+            transformingThreads.remove(Thread.currentThread());
         }
     }
 
@@ -109,10 +110,10 @@ public final class ProcessAgents implements Agents {
     public byte[] transform(
             ClassLoader loader, String name, ProtectionDomain domain, byte[] bytes) {
         var thread = Thread.currentThread();
-        if (transforming.contains(thread)) {
+        if (transformingThreads.contains(thread)) {
             return bytes;
         }
-        transforming.add(thread);
+        transformingThreads.add(thread);
         try {
             var internal =
                     name == null
@@ -124,17 +125,17 @@ public final class ProcessAgents implements Agents {
             }
             return result;
         } finally {
-            transforming.remove(thread);
+            transformingThreads.remove(thread);
         }
     }
 
     /// Those that cannot retransform come first.
     private List<ClassFileTransformer> transformers() {
         var all = new ArrayList<ClassFileTransformer>();
-        for (var agent : started) {
+        for (var agent : startedAgents) {
             all.addAll(agent.transformers(false));
         }
-        for (var agent : started) {
+        for (var agent : startedAgents) {
             all.addAll(agent.transformers(true));
         }
         return all;
@@ -163,7 +164,7 @@ public final class ProcessAgents implements Agents {
     }
 
     @Override
-    public void defined(Class<?> type) {
+    public void onClassDefined(Class<?> type) {
         classes.add(type);
     }
 

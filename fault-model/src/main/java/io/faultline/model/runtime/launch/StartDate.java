@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /// The wall-clock date at which a run begins, shared by the clocks of all simulated hosts.
 public final class StartDate {
 
-    private long epochNanos = Platform.BEGINNING;
+    private long epochNanos = Platform.DEFAULT_START_EPOCH_NANOS;
 
     private StartDate() {}
 
@@ -28,6 +28,6 @@ public final class StartDate {
     }
 
     long secondsAfterDefault() {
-        return TimeUnit.NANOSECONDS.toSeconds(epochNanos - Platform.BEGINNING);
+        return TimeUnit.NANOSECONDS.toSeconds(epochNanos - Platform.DEFAULT_START_EPOCH_NANOS);
     }
 }

@@ -9,25 +9,25 @@ import java.util.ArrayDeque;
 final class AcceptQueue implements PortTable.Holder {
 
     /// `somaxconn` of Linux.
-    private static final int MOST = 4096;
+    private static final int MAX_BACKLOG = 4096;
 
-    private final Address local;
+    private final Address localAddress;
     private final SocketOptionValues options;
-    private final Runnable changed;
+    private final Runnable onChange;
     private final ArrayDeque<TcpConnection> waiting = new ArrayDeque<>();
     private int backlog;
     private boolean isClosed;
 
-    /// @param changed called when a connection is queued
-    AcceptQueue(Address local, SocketOptionValues options, Runnable changed) {
-        this.local = local;
+    /// @param onChange called when a connection is queued
+    AcceptQueue(Address localAddress, SocketOptionValues options, Runnable onChange) {
+        this.localAddress = localAddress;
         this.options = options;
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
     @Override
-    public Address local() {
-        return local;
+    public Address localAddress() {
+        return localAddress;
     }
 
     @Override
@@ -36,8 +36,8 @@ final class AcceptQueue implements PortTable.Holder {
     }
 
     /// Sets the backlog. As on Linux, the queue holds one connection more.
-    void limit(int most) {
-        backlog = Math.clamp(most, 0, MOST);
+    void setBacklog(int most) {
+        backlog = Math.clamp(most, 0, MAX_BACKLOG);
     }
 
     /// Whether the queue is full. New handshakes are then ignored, and their clients retransmit.
@@ -55,7 +55,7 @@ final class AcceptQueue implements PortTable.Holder {
 
     void add(TcpConnection connection) {
         waiting.add(connection);
-        changed.run();
+        onChange.run();
     }
 
     /// Removes the oldest connection; null if there is none.
@@ -74,7 +74,7 @@ final class AcceptQueue implements PortTable.Holder {
     }
 
     @Override
-    public boolean listens() {
+    public boolean isListening() {
         return true;
     }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
 final class AddressLog {
 
     /// Further targets are ignored, so that a program that scans addresses cannot fill the heap.
-    private static final int MOST_TARGETS = 100_000;
+    private static final int MAX_TARGETS = 100_000;
 
     /// @param isLoopback whether the address is one of the loopback interface
     private record Port(Node node, boolean isLoopback, int number, boolean isTcp) {}
@@ -29,8 +29,8 @@ final class AddressLog {
     private static final class Attempts {
 
         private final Node node;
-        private final SimTime first = new SimTime(Kronos.currentTime());
-        private final int entry = Simulation.current("a program").trace().size();
+        private final SimTime firstAttemptAt = new SimTime(Kronos.currentTime());
+        private final int traceIndex = Simulation.current("a program").trace().size();
         private long count;
 
         Attempts(Node node) {
@@ -48,19 +48,19 @@ final class AddressLog {
 
     // Both are looked up, never iterated.
     private final Set<Object> reached = new HashSet<>();
-    private final Set<Port> served = new HashSet<>();
+    private final Set<Port> listeningPorts = new HashSet<>();
 
     AddressLog(NameService names) {
         this.names = names;
     }
 
-    void unresolved(Node node, String name) {
-        count(node, name.toLowerCase(Locale.ROOT));
+    void recordUnresolved(Node node, String name) {
+        countAttempt(node, name.toLowerCase(Locale.ROOT));
     }
 
     /// A connection begins, or a datagram is sent.
     void tried(Node node, Address remote, boolean isTcp) {
-        count(node, target(node, remote, isTcp));
+        countAttempt(node, target(node, remote, isTcp));
     }
 
     /// A host has answered a connection's first packet, or has received a datagram.
@@ -68,24 +68,24 @@ final class AddressLog {
         reached.add(target(node, local, isTcp));
     }
 
-    void listens(Node node, Address local, boolean isTcp) {
+    void recordListener(Node node, Address local, boolean isTcp) {
         boolean isLoopback = Address.isLoopback(local.host());
-        served.add(new Port(node, isLoopback, local.port(), isTcp));
+        listeningPorts.add(new Port(node, isLoopback, local.port(), isTcp));
         if (local.host() == Address.ANY) {
-            served.add(new Port(node, true, local.port(), isTcp));
+            listeningPorts.add(new Port(node, true, local.port(), isTcp));
         }
     }
 
     private Object target(Node node, Address address, boolean isTcp) {
         boolean isLoopback = Address.isLoopback(address.host());
-        var holder = isLoopback ? Optional.of(node) : names.holder(address.host());
+        var holder = isLoopback ? Optional.of(node) : names.nodeWithAddress(address.host());
         return holder.isPresent()
                 ? new Port(holder.get(), isLoopback, address.port(), isTcp)
                 : new Foreign(address, isTcp);
     }
 
-    private void count(Node node, Object target) {
-        if (tried.size() < MOST_TARGETS || tried.containsKey(target)) {
+    private void countAttempt(Node node, Object target) {
+        if (tried.size() < MAX_TARGETS || tried.containsKey(target)) {
             tried.computeIfAbsent(target, _ -> new Attempts(node)).count++;
         }
     }
@@ -102,8 +102,8 @@ final class AddressLog {
                                 attempts.node.id().name(),
                                 text(target),
                                 reason(target),
-                                attempts.first,
-                                attempts.entry,
+                                attempts.firstAttemptAt,
+                                attempts.traceIndex,
                                 attempts.count,
                                 listeners(target, nodes),
                                 target instanceof Port port && port.isLoopback && port.isTcp
@@ -118,7 +118,7 @@ final class AddressLog {
     /// has given up.
     private boolean isHarmless(Object target, Node node) {
         return target instanceof Port port
-                && served.contains(port)
+                && listeningPorts.contains(port)
                 && (port.node == node || !port.isTcp);
     }
 
@@ -130,7 +130,7 @@ final class AddressLog {
                             + number
                             + (isTcp ? "" : "/udp");
             case Foreign(var address, var isTcp) ->
-                    Address.text(address.host()) + ":" + address.port() + (isTcp ? "" : "/udp");
+                    Address.format(address.host()) + ":" + address.port() + (isTcp ? "" : "/udp");
             default -> target.toString();
         };
     }
@@ -139,10 +139,11 @@ final class AddressLog {
         if (!(target instanceof Port port)) {
             return Reason.NO_SUCH_HOST;
         }
-        if (served.contains(port)) {
+        if (listeningPorts.contains(port)) {
             return Reason.UNAVAILABLE;
         }
-        return served.contains(new Port(port.node, !port.isLoopback, port.number, port.isTcp))
+        return listeningPorts.contains(
+                        new Port(port.node, !port.isLoopback, port.number, port.isTcp))
                 ? Reason.OTHER_INTERFACE
                 : Reason.NO_LISTENER;
     }
@@ -153,10 +154,11 @@ final class AddressLog {
                         switch (target) {
                             case Port port ->
                                     node != port.node
-                                            && served.contains(
+                                            && listeningPorts.contains(
                                                     new Port(node, false, port.number, port.isTcp));
                             case Foreign(var address, var isTcp) ->
-                                    served.contains(new Port(node, false, address.port(), isTcp));
+                                    listeningPorts.contains(
+                                            new Port(node, false, address.port(), isTcp));
                             default -> false;
                         })
                 .map(node -> node.id().name())

@@ -22,13 +22,13 @@ public record Alias(
                 Optional<Duration> lag) {
 
     private static final Duration LAG = Duration.ofSeconds(5);
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME_LENGTH = 253;
 
     /// The last label is no number, so that the name cannot be taken for an address.
     private static final Pattern NAME = Pattern.compile("([\\w-]{1,63}\\.)*(?!\\d+$)[\\w-]{1,63}");
 
     public Alias {
-        if (name.length() > LONGEST_NAME || !NAME.matcher(name).matches()) {
+        if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "an alias must be a DNS name of letters, digits, dashes, underscores and dots, as in api.payments.example; got '%s'"
                             .formatted(name));

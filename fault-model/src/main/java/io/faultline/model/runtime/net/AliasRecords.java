@@ -28,16 +28,16 @@ class AliasRecords {
     private final BiPredicate<Node, String> hasRole;
 
     /// The hosts that have the role now; the name belongs to the first.
-    private final List<Node> holders = new ArrayList<>();
+    private final List<Node> roleHolders = new ArrayList<>();
 
     /// The hosts that went down with the role, and have not taken it since.
-    private final List<Node> interrupted = new ArrayList<>();
+    private final List<Node> crashedRoleHolders = new ArrayList<>();
 
     /// The host that the name leads to once the lag has passed; null before any has had the role.
     private Node announced;
 
     private List<Node> published;
-    private int queries;
+    private int queryCount;
 
     AliasRecords(Alias alias, List<Node> hosts, BiPredicate<Node, String> hasRole) {
         this.alias = alias;
@@ -57,13 +57,13 @@ class AliasRecords {
     /// The hosts for one query. Each answer begins with the next one, as in round-robin DNS.
     List<Node> answer() {
         var answer = new ArrayList<>(published);
-        Collections.rotate(answer, -queries);
-        queries = (queries + 1) % hosts.size();
+        Collections.rotate(answer, -queryCount);
+        queryCount = (queryCount + 1) % hosts.size();
         return answer;
     }
 
     /// Follows the role. The roles must have seen the entry before.
-    void see(Trace.Entry entry) {
+    void onTraceEntry(Trace.Entry entry) {
         if (!(entry.what() instanceof ProgramObserved || entry.what() instanceof NodeCrashed)) {
             return;
         }
@@ -71,16 +71,16 @@ class AliasRecords {
                 entry.what() instanceof NodeCrashed || entry.what() instanceof ProgramExited;
         for (var host : hosts) {
             if (!hasRole.test(host, alias.role().orElseThrow())) {
-                if (holders.remove(host) && endsProgram) {
-                    interrupted.add(host);
+                if (roleHolders.remove(host) && endsProgram) {
+                    crashedRoleHolders.add(host);
                 }
-            } else if (!holders.contains(host)) {
+            } else if (!roleHolders.contains(host)) {
                 // A former primary restarts as one, but does not displace its successor.
-                holders.add(interrupted.remove(host) ? holders.size() : 0, host);
+                roleHolders.add(crashedRoleHolders.remove(host) ? roleHolders.size() : 0, host);
             }
         }
-        if (!holders.isEmpty() && holders.getFirst() != announced) {
-            var next = holders.getFirst();
+        if (!roleHolders.isEmpty() && roleHolders.getFirst() != announced) {
+            var next = roleHolders.getFirst();
             long lag = announced == null ? 0 : alias.lagNanos();
             announced = next;
             Kronos.after(lag, Turn.DELIVERY.ofNobody(), () -> this.publish(next));

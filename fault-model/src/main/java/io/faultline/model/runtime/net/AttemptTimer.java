@@ -10,66 +10,66 @@ import io.faultline.model.history.AttemptSeries.Outcome;
 final class AttemptTimer {
 
     /// A message that the caller follows with `close` this soon expects no response.
-    private static final long ONE_WAY = 1_000_000;
+    private static final long ONE_WAY_CLOSE_NANOS = 1_000_000;
 
     private static final int NONE = -1;
 
     private final AttemptSeries series;
-    private int pending;
-    private int abandoned = NONE;
-    private long sent = Kronos.currentTime();
-    private long handshake;
+    private int pendingAttempt;
+    private int abandonedAttempt = NONE;
+    private long sentAt = Kronos.currentTime();
+    private long handshakeNanos;
 
     /// The handshake begins.
     AttemptTimer(AttemptSeries series) {
         this.series = series;
-        pending = series.begin(sent);
+        pendingAttempt = series.begin(sentAt);
     }
 
-    void connected() {
-        handshake = Kronos.currentTime() - sent;
+    void onConnect() {
+        handshakeNanos = Kronos.currentTime() - sentAt;
         discard();
     }
 
-    void wrote() {
-        if (pending == NONE) {
-            sent = Kronos.currentTime();
-            pending = series.begin(sent - handshake);
-            handshake = 0;
+    void onWrite() {
+        if (pendingAttempt == NONE) {
+            sentAt = Kronos.currentTime();
+            pendingAttempt = series.begin(sentAt - handshakeNanos);
+            handshakeNanos = 0;
         }
     }
 
-    void received() {
-        if (abandoned != NONE) {
-            series.respondLate(abandoned, Kronos.currentTime());
-            abandoned = NONE;
+    void onReceive() {
+        if (abandonedAttempt != NONE) {
+            series.recordLateResponse(abandonedAttempt, Kronos.currentTime());
+            abandonedAttempt = NONE;
         }
         end(Outcome.ANSWERED);
     }
 
-    void failed() {
+    void onFailure() {
         end(Outcome.FAILED);
     }
 
-    void closed() {
-        if (pending != NONE && Kronos.currentTime() - sent < ONE_WAY) {
+    void onClose() {
+        if (pendingAttempt != NONE && Kronos.currentTime() - sentAt < ONE_WAY_CLOSE_NANOS) {
             discard();
         }
-        abandoned = pending;
+        abandonedAttempt = pendingAttempt;
         end(Outcome.ABANDONED);
     }
 
     private void discard() {
-        if (pending != NONE) {
-            series.discard(pending);
-            pending = NONE;
+        if (pendingAttempt != NONE) {
+            series.discard(pendingAttempt);
+            pendingAttempt = NONE;
         }
     }
 
     private void end(Outcome outcome) {
-        if (pending != NONE) {
-            series.end(pending, Kronos.currentTime(), outcome);
-            pending = NONE;
+        if (pendingAttempt != NONE) {
+            series.end(pendingAttempt, Kronos.currentTime(), outcome);
+            pendingAttempt = NONE;
         }
     }
 }

@@ -4,17 +4,17 @@ package io.faultline.model.runtime.net;
 /// recovery (RFC 5681), with an initial window of ten segments (RFC 6928).
 final class CongestionWindow {
 
-    private static final int INITIAL = 10;
+    private static final int INITIAL_SEGMENTS = 10;
 
-    private final int segment;
+    private final int segmentSize;
     private long bytes;
-    private long threshold = Long.MAX_VALUE;
-    private long recovered;
+    private long slowStartThreshold = Long.MAX_VALUE;
+    private long recoveryPoint;
 
-    /// @param segment the maximum number of bytes in a segment
-    CongestionWindow(int segment) {
-        this.segment = segment;
-        this.bytes = (long) INITIAL * segment;
+    /// @param segmentSize the maximum number of bytes in a segment
+    CongestionWindow(int segmentSize) {
+        this.segmentSize = segmentSize;
+        this.bytes = (long) INITIAL_SEGMENTS * segmentSize;
     }
 
     long bytes() {
@@ -25,11 +25,11 @@ final class CongestionWindow {
     ///
     /// @param until the acknowledged sequence number
     /// @param count the number of newly acknowledged bytes
-    void arrived(long until, long count) {
-        if (bytes < threshold) {
-            bytes += Math.min(count, segment);
-        } else if (until > recovered) {
-            bytes += Math.max(1, (long) segment * segment / bytes);
+    void onAck(long until, long count) {
+        if (bytes < slowStartThreshold) {
+            bytes += Math.min(count, segmentSize);
+        } else if (until > recoveryPoint) {
+            bytes += Math.max(1, (long) segmentSize * segmentSize / bytes);
         }
     }
 
@@ -38,22 +38,22 @@ final class CongestionWindow {
     /// @param place the sequence number of the lost segment
     /// @param inFlight the number of bytes in flight
     /// @param sent the next sequence number to send
-    void lost(long place, long inFlight, long sent) {
-        if (place >= recovered) {
+    void onLoss(long place, long inFlight, long sent) {
+        if (place >= recoveryPoint) {
             halve(inFlight);
-            bytes = threshold;
-            recovered = sent;
+            bytes = slowStartThreshold;
+            recoveryPoint = sent;
         }
     }
 
     /// Returns to slow start after a retransmission timeout.
-    void timedOut(long inFlight, long sent) {
+    void onTimeout(long inFlight, long sent) {
         halve(inFlight);
-        bytes = segment;
-        recovered = sent;
+        bytes = segmentSize;
+        recoveryPoint = sent;
     }
 
     private void halve(long inFlight) {
-        threshold = Math.max(inFlight / 2, 2L * segment);
+        slowStartThreshold = Math.max(inFlight / 2, 2L * segmentSize);
     }
 }

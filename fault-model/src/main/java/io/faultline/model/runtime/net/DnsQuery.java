@@ -18,13 +18,13 @@ final class DnsQuery {
     static final int ANY = 255;
 
     /// So many `A` records fit into a response of 512 bytes, whatever the name.
-    static final int MOST_ADDRESSES = 14;
+    static final int MAX_ADDRESSES = 14;
 
-    private static final int INTERNET = 1;
+    private static final int CLASS_IN = 1;
     private static final int OPT = 41;
-    private static final int HEADER = 12;
-    private static final int LONGEST_LABEL = 63;
-    private static final int LONGEST_NAME = 255;
+    private static final int HEADER_SIZE = 12;
+    private static final int MAX_LABEL_LENGTH = 63;
+    private static final int MAX_NAME_LENGTH = 255;
 
     /// Marks the first byte of a compressed name.
     private static final int POINTER = 0xC0;
@@ -37,7 +37,7 @@ final class DnsQuery {
     private static final int RECURSION_AVAILABLE = 0x80;
 
     /// The UDP payload that the server offers with EDNS.
-    private static final int PAYLOAD = 1232;
+    private static final int EDNS_PAYLOAD_SIZE = 1232;
 
     /// The sizes of an answer without its data, and of an `OPT` record without options.
     private static final int ANSWER_SIZE = 12;
@@ -75,7 +75,7 @@ final class DnsQuery {
     private ResponseCode status;
 
     private DnsQuery(byte[] bytes) {
-        message = ByteBuffer.wrap(bytes).position(HEADER);
+        message = ByteBuffer.wrap(bytes).position(HEADER_SIZE);
         flags = message.getChar(2);
         try {
             status = read();
@@ -86,7 +86,7 @@ final class DnsQuery {
 
     /// Empty if the datagram gets no response: it has no header, or is a response itself.
     static Optional<DnsQuery> parse(byte[] bytes) {
-        return bytes.length < HEADER || (ByteBuffer.wrap(bytes).getChar(2) & RESPONSE) != 0
+        return bytes.length < HEADER_SIZE || (ByteBuffer.wrap(bytes).getChar(2) & RESPONSE) != 0
                 ? Optional.empty()
                 : Optional.of(new DnsQuery(bytes));
     }
@@ -98,7 +98,7 @@ final class DnsQuery {
         name = readName(false);
         type = message.getChar();
         int queryClass = message.getChar();
-        questionSize = message.position() - HEADER;
+        questionSize = message.position() - HEADER_SIZE;
         int version = 0;
         for (int i = message.getChar(6) + message.getChar(8) + message.getChar(10); i > 0; i--) {
             readName(true);
@@ -118,7 +118,7 @@ final class DnsQuery {
         if (version != 0) {
             return ResponseCode.BADVERS;
         }
-        return queryClass == INTERNET || queryClass == ANY
+        return queryClass == CLASS_IN || queryClass == ANY
                 ? ResponseCode.NOERROR
                 : ResponseCode.REFUSED;
     }
@@ -132,7 +132,8 @@ final class DnsQuery {
                 message.get();
                 break;
             }
-            if (length > LONGEST_LABEL || message.position() + length - start >= LONGEST_NAME) {
+            if (length > MAX_LABEL_LENGTH
+                    || message.position() + length - start >= MAX_NAME_LENGTH) {
                 throw new IllegalArgumentException("invalid name");
             }
             var label = new byte[length];
@@ -146,14 +147,14 @@ final class DnsQuery {
     static Optional<byte[]> encode(String name) {
         var bytes = new ByteArrayOutputStream();
         for (var label : name.split("\\.", -1)) {
-            if (label.isEmpty() || label.length() > LONGEST_LABEL) {
+            if (label.isEmpty() || label.length() > MAX_LABEL_LENGTH) {
                 return Optional.empty();
             }
             bytes.write(label.length());
             bytes.writeBytes(label.getBytes(StandardCharsets.ISO_8859_1));
         }
         bytes.write(0);
-        return Optional.of(bytes.toByteArray()).filter(it -> it.length <= LONGEST_NAME);
+        return Optional.of(bytes.toByteArray()).filter(it -> it.length <= MAX_NAME_LENGTH);
     }
 
     /// `NOERROR` if it can be answered; else the response code that rejects it.
@@ -173,7 +174,8 @@ final class DnsQuery {
     byte[] response(ResponseCode code, List<Answer> answers) {
         int answerSize = answers.stream().mapToInt(it -> ANSWER_SIZE + it.data.length).sum();
         var out =
-                ByteBuffer.allocate(HEADER + questionSize + answerSize + (usesEdns ? OPT_SIZE : 0));
+                ByteBuffer.allocate(
+                        HEADER_SIZE + questionSize + answerSize + (usesEdns ? OPT_SIZE : 0));
         int repeated = flags & (OPCODE | RECURSION_DESIRED);
         out.putChar(message.getChar(0));
         out.putChar(
@@ -185,14 +187,14 @@ final class DnsQuery {
                                 | code.number & 0xF));
         out.putChar((char) (questionSize > 0 ? 1 : 0)).putChar((char) answers.size());
         out.putChar((char) 0).putChar((char) (usesEdns ? 1 : 0));
-        out.put(message.array(), HEADER, questionSize);
+        out.put(message.array(), HEADER_SIZE, questionSize);
         for (var answer : answers) {
-            out.put((byte) POINTER).put((byte) HEADER);
-            out.putChar((char) answer.type).putChar((char) INTERNET).putInt(answer.ttlSeconds);
+            out.put((byte) POINTER).put((byte) HEADER_SIZE);
+            out.putChar((char) answer.type).putChar((char) CLASS_IN).putInt(answer.ttlSeconds);
             out.putChar((char) answer.data.length).put(answer.data);
         }
         if (usesEdns) {
-            out.put((byte) 0).putChar((char) OPT).putChar((char) PAYLOAD);
+            out.put((byte) 0).putChar((char) OPT).putChar((char) EDNS_PAYLOAD_SIZE);
             out.putInt(code.number >> 4 << 24).putChar((char) 0);
         }
         return out.array();

@@ -28,9 +28,9 @@ public final class Flows {
     }
 
     /// Returns a new map of the time at which each connection last sent or received a segment.
-    public Map<Flow, Long> lastPackets() {
+    public Map<Flow, Long> lastPacketTimes() {
         var times = new HashMap<Flow, Long>();
-        stack.connections().forEach(it -> times.put(it.flow(), it.lastPacket()));
+        stack.connections().forEach(it -> times.put(it.flow(), it.lastPacketTime()));
         return times;
     }
 
@@ -42,7 +42,7 @@ public final class Flows {
         return () -> watchers.remove(watcher);
     }
 
-    void opened(TcpConnection connection) {
+    void onEstablished(TcpConnection connection) {
         if (isExternal(connection)) {
             stack.observeOpened(connection.flow());
             watchers.forEach(watcher -> watcher.accept(connection.flow()));
@@ -50,7 +50,7 @@ public final class Flows {
     }
 
     private boolean isExternal(TcpConnection connection) {
-        return !stack.has(connection.remote().host());
+        return !stack.isLocalAddress(connection.remote().host());
     }
 
     /// Resets both ends of a connection, after the current event.
@@ -64,6 +64,6 @@ public final class Flows {
                 .ifPresent(peer ->
                         Kronos.observe(
                                 new ConnectionDisrupted(
-                                        stack.host().id(), peer, stack.port(flow), fault)));
+                                        stack.host().id(), peer, stack.serverPort(flow), fault)));
     }
 }

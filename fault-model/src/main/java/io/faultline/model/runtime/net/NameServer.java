@@ -30,17 +30,17 @@ final class NameServer {
     /// In nanoseconds; it keeps a client that repeats queries without a pause from stopping time.
     private static final long LATENCY = 100_000;
 
-    private static final Pattern REVERSE =
+    private static final Pattern REVERSE_LOOKUP_NAME =
             Pattern.compile(
                     "(0|[1-9]\\d{0,2})\\.".repeat(4) + "in-addr\\.arpa", Pattern.CASE_INSENSITIVE);
 
     private final NameService names;
     private final DnsClient faults;
-    private final Consumer<String> unresolved;
+    private final Consumer<String> onUnresolved;
 
-    /// @param unresolved receives each name whose address was asked for in vain
-    NameServer(NameService names, DnsClient faults, Consumer<String> unresolved) {
-        this.unresolved = unresolved;
+    /// @param onUnresolved receives each name whose address was asked for in vain
+    NameServer(NameService names, DnsClient faults, Consumer<String> onUnresolved) {
+        this.onUnresolved = onUnresolved;
         this.names = names;
         this.faults = faults;
     }
@@ -77,7 +77,7 @@ final class NameServer {
         var record = address(query.name()).or(() -> pointer(query.name()));
         boolean exists = record.isPresent() || query.name().isEmpty();
         if (!exists && !query.name().toLowerCase(Locale.ROOT).endsWith(".arpa")) {
-            unresolved.accept(query.name());
+            onUnresolved.accept(query.name());
         }
         return query.response(
                 exists ? ResponseCode.NOERROR : ResponseCode.NXDOMAIN,
@@ -86,7 +86,7 @@ final class NameServer {
 
     private Optional<Answer> address(String name) {
         int address = names.lookup(name);
-        return address == Sockets.UNKNOWN
+        return address == Sockets.UNKNOWN_HOST
                 ? Optional.empty()
                 : Optional.of(answer(address, TTL_SECONDS));
     }
@@ -94,7 +94,7 @@ final class NameServer {
     private List<Answer> addresses(AliasRecords records) {
         int ttl = records.alias().role().isPresent() ? ROLE_TTL_SECONDS : TTL_SECONDS;
         return records.answer().stream()
-                .limit(DnsQuery.MOST_ADDRESSES)
+                .limit(DnsQuery.MAX_ADDRESSES)
                 .map(host -> answer(names.address(host), ttl))
                 .toList();
     }
@@ -105,7 +105,7 @@ final class NameServer {
     }
 
     private Optional<Answer> pointer(String name) {
-        var reverse = REVERSE.matcher(name);
+        var reverse = REVERSE_LOOKUP_NAME.matcher(name);
         if (!reverse.matches()) {
             return Optional.empty();
         }

@@ -26,29 +26,30 @@ import java.util.function.BiPredicate;
 public final class NameService {
 
     private static final String LOCALHOST = "localhost";
-    private static final int FIRST = 10 << 24 | 1;
-    private static final int FIRST_REASSIGNED = FIRST | 1 << 16;
+    private static final int FIRST_ADDRESS = 10 << 24 | 1;
+    private static final int FIRST_REASSIGNED = FIRST_ADDRESS | 1 << 16;
 
     private final List<Node> nodes;
     private final Network network;
-    private final Map<String, Node> names = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Node> nodesByName = new HashMap<>(); // looked up, never iterated
     private final Map<Integer, NetworkStack> stacks = new HashMap<>(); // by node index
 
     /// The nodes that got the addresses from [#FIRST_REASSIGNED] on.
     private final List<Node> reassigned = new ArrayList<>();
 
-    private final AddressLog addresses = new AddressLog(this);
+    private final AddressLog addressLog = new AddressLog(this);
     private final Map<List<NodeId>, AttemptSeries> attempts = new LinkedHashMap<>();
     private final Map<String, AliasRecords> aliases = new LinkedHashMap<>();
-    private List<Bytes> sizes = List.of();
+    private List<Bytes> observedSizes = List.of();
     private boolean observesConnections;
 
     /// @param nodes in order of their positions in the cluster
     public NameService(List<Node> nodes, Network network) {
         this.nodes = nodes;
         this.network = network;
-        nodes.forEach(node -> names.put(node.id().name(), node));
-        nodes.forEach(node -> names.putIfAbsent(node.id().name().toLowerCase(Locale.ROOT), node));
+        nodes.forEach(node -> nodesByName.put(node.id().name(), node));
+        nodes.forEach(
+                node -> nodesByName.putIfAbsent(node.id().name().toLowerCase(Locale.ROOT), node));
     }
 
     /// Returns the instance of a run.
@@ -70,7 +71,7 @@ public final class NameService {
         var records = new AliasRecords(alias, hosts, hasRole);
         aliases.put(alias.name(), records);
         if (alias.role().isPresent()) {
-            Kronos.onObservation(records::see);
+            Kronos.onObservation(records::onTraceEntry);
         }
     }
 
@@ -102,19 +103,19 @@ public final class NameService {
     public void reassign(Node node) {
         reassigned.add(node);
         stack(node).setAddress(address(node));
-        Kronos.observe(new AddressChanged(node.id(), Address.text(address(node))));
+        Kronos.observe(new AddressChanged(node.id(), Address.format(address(node))));
     }
 
     int address(Node node) {
         int latest = reassigned.lastIndexOf(node);
-        return latest < 0 ? FIRST + node.index() : FIRST_REASSIGNED + latest;
+        return latest < 0 ? FIRST_ADDRESS + node.index() : FIRST_REASSIGNED + latest;
     }
 
     /// The node that has or had an address.
-    Optional<Node> holder(int address) {
+    Optional<Node> nodeWithAddress(int address) {
         boolean isInitial = address < FIRST_REASSIGNED;
         var holders = isInitial ? nodes : reassigned;
-        int index = address - (isInitial ? FIRST : FIRST_REASSIGNED);
+        int index = address - (isInitial ? FIRST_ADDRESS : FIRST_REASSIGNED);
         return index < 0 || index >= holders.size()
                 ? Optional.empty()
                 : Optional.of(holders.get(index));
@@ -123,13 +124,14 @@ public final class NameService {
     /// Whether a node has given up an address.
     boolean isVacant(int address) {
         return !reassigned.isEmpty()
-                && holder(address).filter(node -> address(node) != address).isPresent();
+                && nodeWithAddress(address).filter(node -> address(node) != address).isPresent();
     }
 
     /// Requests a trace event whenever a program has received one of these amounts of data without
     /// replying.
-    public void observe(Collection<Bytes> sizes) {
-        this.sizes = sizes.stream().distinct().sorted(Comparator.comparing(Bytes::count)).toList();
+    public void observeReceivedSizes(Collection<Bytes> sizes) {
+        this.observedSizes =
+                sizes.stream().distinct().sorted(Comparator.comparing(Bytes::count)).toList();
     }
 
     /// Adds new connections to the trace.
@@ -142,17 +144,17 @@ public final class NameService {
     }
 
     /// The amounts of received data that are recorded, in ascending order.
-    List<Bytes> sizes() {
-        return sizes;
+    List<Bytes> observedSizes() {
+        return observedSizes;
     }
 
-    AddressLog addresses() {
-        return addresses;
+    AddressLog addressLog() {
+        return addressLog;
     }
 
     /// The names and addresses that hosts have tried and never reached.
     public List<UnreachedAddress> unreached() {
-        return addresses.unreached(nodes);
+        return addressLog.unreached(nodes);
     }
 
     AttemptSeries attempts(NodeId from, NodeId to) {
@@ -171,17 +173,18 @@ public final class NameService {
     }
 
     /// The stack that has an address; null if there is none.
-    NetworkStack at(int address) {
-        return isVacant(address) ? null : holder(address).map(this::stack).orElse(null);
+    NetworkStack stackAt(int address) {
+        return isVacant(address) ? null : nodeWithAddress(address).map(this::stack).orElse(null);
     }
 
-    /// The address of a host, or [io.faultline.linux.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
+    /// The address of a host, or [io.faultline.linux.Sockets#UNKNOWN_HOST]. Case is ignored (RFC
+    /// 4343).
     int lookup(String name) {
         if (name.equalsIgnoreCase(LOCALHOST)) {
             return Address.LOOPBACK;
         }
-        var node = names.getOrDefault(name, names.get(name.toLowerCase(Locale.ROOT)));
-        return node == null ? NetworkStack.UNKNOWN : address(node);
+        var node = nodesByName.getOrDefault(name, nodesByName.get(name.toLowerCase(Locale.ROOT)));
+        return node == null ? NetworkStack.UNKNOWN_HOST : address(node);
     }
 
     /// The name of an address; null if it has none.
@@ -189,7 +192,7 @@ public final class NameService {
         if (Address.isLoopback(address)) {
             return LOCALHOST;
         }
-        var stack = at(address);
+        var stack = stackAt(address);
         return stack == null ? null : stack.host().id().name();
     }
 }

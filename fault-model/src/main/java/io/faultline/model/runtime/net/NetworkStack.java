@@ -55,14 +55,14 @@ import java.util.function.Consumer;
 public class NetworkStack implements Endpoint, Sockets {
 
     /// The TCP maximum segment sizes for Ethernet and for loopback.
-    private static final int SEGMENT = 1448;
+    private static final int ETHERNET_MSS = 1448;
 
-    private static final int LOCAL_SEGMENT = 65_483;
+    private static final int LOOPBACK_MSS = 65_483;
 
     private static final long SECOND = 1_000_000_000;
 
     private static final byte[] NO_BYTES = {};
-    private static final long[] NOTHING = {};
+    private static final long[] NO_SACK_BLOCKS = {};
 
     private final Node node;
     private final OperatingSystem host;
@@ -73,7 +73,7 @@ public class NetworkStack implements Endpoint, Sockets {
     private final Map<Long, TcpConnection> connections = new HashMap<>(); // sorted before iteration
     private final SortedMap<Integer, List<AcceptQueue>> listeners = new TreeMap<>();
     private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // never iterated
-    private final Map<Integer, ForwardedPort> forwarded = new HashMap<>(); // never iterated
+    private final Map<Integer, ForwardedPort> forwardedPorts = new HashMap<>(); // never iterated
     private final PacketSummary arrivals;
     private final Flows flows = new Flows(this);
     private final DnsClient dns = new DnsClient();
@@ -105,7 +105,7 @@ public class NetworkStack implements Endpoint, Sockets {
         this.network = network;
         this.names = names;
         this.nameServer =
-                new NameServer(names, dns, name -> names.addresses().unresolved(node, name));
+                new NameServer(names, dns, name -> names.addressLog().recordUnresolved(node, name));
         this.address = address;
         this.arrivals = new PacketSummary(node.id());
         var chance = Kronos.random("ports/" + node);
@@ -140,7 +140,7 @@ public class NetworkStack implements Endpoint, Sockets {
     @Override
     @NonEvent
     public void unresolved(String name) {
-        names.addresses().unresolved(node, name);
+        names.addressLog().recordUnresolved(node, name);
     }
 
     @Override
@@ -194,18 +194,18 @@ public class NetworkStack implements Endpoint, Sockets {
     /// Leads the TCP connections to a port of the loopback interface to another host.
     @NonEvent
     public void forward(ForwardedPort port) {
-        forwarded.put(port.localPort(), port);
+        forwardedPorts.put(port.localPort(), port);
     }
 
     /// Whether an address is, or as a wildcard includes, a forwarded port.
     boolean isForwarded(Address local) {
         return (local.host() == Address.ANY || Address.isLoopback(local.host()))
-                && forwarded.containsKey(local.port());
+                && forwardedPorts.containsKey(local.port());
     }
 
     /// Where a new connection to an address goes.
     Address destination(Address wanted) {
-        return isForwarded(wanted) ? names.resolve(forwarded.get(wanted.port())) : wanted;
+        return isForwarded(wanted) ? names.resolve(forwardedPorts.get(wanted.port())) : wanted;
     }
 
     /// False from the moment at which a fault crashes or kills the node.
@@ -256,7 +256,8 @@ public class NetworkStack implements Endpoint, Sockets {
     @Event
     void abort(Flow flow) {
         var remote = flow.remote();
-        var connection = connections.get(ends(remote.host(), remote.port(), flow.local().port()));
+        var connection =
+                connections.get(connectionKey(remote.host(), remote.port(), flow.local().port()));
         if (connection != null && connection.isOpen()) {
             connection.abort();
         }
@@ -270,7 +271,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Whether an address is local to this host.
-    boolean has(int host) {
+    boolean isLocalAddress(int host) {
         return host == Address.ANY || host == address || Address.isLoopback(host);
     }
 
@@ -279,8 +280,8 @@ public class NetworkStack implements Endpoint, Sockets {
         return Address.isLoopback(to) ? Address.LOOPBACK : address;
     }
 
-    int largestSegment(Address to) {
-        return has(to.host()) ? LOCAL_SEGMENT : SEGMENT;
+    int maxSegmentSize(Address to) {
+        return isLocalAddress(to.host()) ? LOOPBACK_MSS : ETHERNET_MSS;
     }
 
     PortTable tcpPorts() {
@@ -293,38 +294,38 @@ public class NetworkStack implements Endpoint, Sockets {
 
     /// Whether the system may choose a port for a new connection.
     boolean mayConnect(int port, Address remote) {
-        return tcpPorts.isForConnections(port) && !isConnected(port, remote);
+        return tcpPorts.hasOnlyConnections(port) && !isConnected(port, remote);
     }
 
     boolean isConnected(int port, Address remote) {
-        return connections.containsKey(ends(remote.host(), remote.port(), port));
+        return connections.containsKey(connectionKey(remote.host(), remote.port(), port));
     }
 
     void add(TcpConnection connection) {
-        connections.put(ends(connection), connection);
-        tcpPorts.take(connection.local().port(), connection);
+        connections.put(connectionKey(connection), connection);
+        tcpPorts.bind(connection.localAddress().port(), connection);
     }
 
     void forget(TcpConnection connection) {
-        if (connections.remove(ends(connection), connection)) {
-            tcpPorts.release(connection.local().port(), connection);
+        if (connections.remove(connectionKey(connection), connection)) {
+            tcpPorts.release(connection.localAddress().port(), connection);
         }
     }
 
-    private static long ends(TcpConnection connection) {
+    private static long connectionKey(TcpConnection connection) {
         var remote = connection.remote();
-        return ends(remote.host(), remote.port(), connection.local().port());
+        return connectionKey(remote.host(), remote.port(), connection.localAddress().port());
     }
 
     /// Packs a connection's ports and remote address into a map key.
-    private static long ends(int remoteHost, int remotePort, int localPort) {
+    private static long connectionKey(int remoteHost, int remotePort, int localPort) {
         return (long) remoteHost << 32 | (long) remotePort << 16 | localPort;
     }
 
     void add(AcceptQueue listener) {
-        int port = listener.local().port();
-        tcpPorts.take(port, listener);
-        names.addresses().listens(node, listener.local(), true);
+        int port = listener.localAddress().port();
+        tcpPorts.bind(port, listener);
+        names.addressLog().recordListener(node, listener.localAddress(), true);
         if (!listeners.containsKey(port)) {
             Kronos.observe(new PortOpened(port));
         }
@@ -332,7 +333,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     void remove(AcceptQueue listener) {
-        int port = listener.local().port();
+        int port = listener.localAddress().port();
         var those = listeners.getOrDefault(port, List.of());
         if (those.contains(listener)) {
             tcpPorts.release(port, listener);
@@ -346,14 +347,14 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     void add(UdpSocket socket) {
-        int port = socket.local().port();
-        udpPorts.take(port, socket);
-        names.addresses().listens(node, socket.local(), false);
+        int port = socket.localAddress().port();
+        udpPorts.bind(port, socket);
+        names.addressLog().recordListener(node, socket.localAddress(), false);
         udpSockets.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(socket);
     }
 
     void remove(UdpSocket socket) {
-        int port = socket.local().port();
+        int port = socket.localAddress().port();
         var those = udpSockets.getOrDefault(port, List.of());
         if (those.contains(socket)) { // It is not any more when the power was lost.
             udpPorts.release(port, socket);
@@ -365,9 +366,9 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Records that a connection begins or a datagram is sent. `isReachable` expects no listener.
-    void tried(Address remote, boolean isTcp) {
+    void recordAttempt(Address remote, boolean isTcp) {
         if (remote.port() != ECHO_PORT) {
-            names.addresses().tried(node, remote, isTcp);
+            names.addressLog().tried(node, remote, isTcp);
         }
     }
 
@@ -382,7 +383,7 @@ public class NetworkStack implements Endpoint, Sockets {
                                 new ConnectionFailed(
                                         node.id(),
                                         peer,
-                                        port(connection.flow()),
+                                        serverPort(connection.flow()),
                                         switch (error) {
                                             case Errno.ECONNREFUSED -> Failure.REFUSED;
                                             case Errno.ETIMEDOUT -> Failure.TIMED_OUT;
@@ -394,31 +395,36 @@ public class NetworkStack implements Endpoint, Sockets {
     void observeOpened(Flow flow) {
         if (names.observesConnections()) {
             peer(flow)
-                    .ifPresent(
-                            it -> Kronos.observe(new ConnectionOpened(node.id(), it, port(flow))));
+                    .ifPresent(it ->
+                            Kronos.observe(new ConnectionOpened(node.id(), it, serverPort(flow))));
         }
     }
 
     /// Records in the trace when the data received without a reply reaches a requested size.
-    void observeInRow(TcpConnection connection, long before, long now) {
-        for (var size : names.sizes()) {
+    void observeReceivedWithoutReply(TcpConnection connection, long before, long now) {
+        for (var size : names.observedSizes()) {
             if (before < size.count() && size.count() <= now) {
                 peer(connection.flow())
                         .ifPresent(peer ->
                                 Kronos.observe(
                                         new BytesReceived(
-                                                peer, node.id(), port(connection.flow()), size)));
+                                                peer,
+                                                node.id(),
+                                                serverPort(connection.flow()),
+                                                size)));
             }
         }
     }
 
     /// The remote node of a connection; empty if it is this node or unknown.
     Optional<NodeId> peer(Flow flow) {
-        return names.holder(flow.remote().host()).filter(peer -> peer != node).map(Node::id);
+        return names.nodeWithAddress(flow.remote().host())
+                .filter(peer -> peer != node)
+                .map(Node::id);
     }
 
     /// The server's port.
-    int port(Flow flow) {
+    int serverPort(Flow flow) {
         boolean isServer = listeners.containsKey(flow.local().port());
         return (isServer ? flow.local() : flow.remote()).port();
     }
@@ -426,14 +432,14 @@ public class NetworkStack implements Endpoint, Sockets {
     /// Sends a packet. It is lost if no host has the address, or if this host has no power.
     void send(SocketMessage message) {
         int to = message.to();
-        var receiver = has(to) ? this : names.at(to);
+        var receiver = isLocalAddress(to) ? this : names.stackAt(to);
         if (receiver != null && host.isUp()) {
             network.send(host, receiver, message);
         }
     }
 
     /// Sends a datagram to the host's [NameServer].
-    void query(Datagram request) {
+    void sendDnsQuery(Datagram request) {
         int incarnation = node.incarnation();
         Kronos.after(
                 nameServer.beginQuery(),
@@ -445,24 +451,24 @@ public class NetworkStack implements Endpoint, Sockets {
     @Event
     void respond(Datagram request, int incarnation) {
         if (node.isUp() && node.incarnation() == incarnation) {
-            nameServer.endQuery(request).ifPresent(this::take);
+            nameServer.endQuery(request).ifPresent(this::deliver);
         }
     }
 
     /// Sends a multicast datagram to all hosts, whose sockets filter it by group.
-    void sendToAll(Datagram datagram, SocketOptionValues options) {
+    void sendMulticast(Datagram datagram, SocketOptionValues options) {
         for (var receiver : names.stacks()) {
             if (host.isUp()
                     && (receiver == this
-                            ? options.has(SocketOption.IP_MULTICAST_LOOP)
-                            : options.has(SocketOption.IP_MULTICAST_TTL))) {
+                            ? options.isEnabled(SocketOption.IP_MULTICAST_LOOP)
+                            : options.isEnabled(SocketOption.IP_MULTICAST_TTL))) {
                 network.send(host, receiver, datagram);
             }
         }
     }
 
     /// Schedules a connection's timer.
-    void wake(TcpConnection connection, long time) {
+    void scheduleTimer(TcpConnection connection, long time) {
         Kronos.after(
                 time - Kronos.currentTime(),
                 Turn.TIMER.ofNobody(),
@@ -472,8 +478,8 @@ public class NetworkStack implements Endpoint, Sockets {
     /// Fires a connection's timer, if the connection still exists.
     @Event
     void awake(TcpConnection connection, long time) {
-        if (connections.get(ends(connection)) == connection) {
-            connection.awake(time);
+        if (connections.get(connectionKey(connection)) == connection) {
+            connection.onTimer(time);
         }
     }
 
@@ -492,9 +498,9 @@ public class NetworkStack implements Endpoint, Sockets {
                         () -> this.observeArrivals());
             }
             switch (envelope.message()) {
-                case Segment segment -> take(segment);
-                case Datagram datagram -> take(datagram);
-                case PortUnreachable unreachable -> take(unreachable);
+                case Segment segment -> deliver(segment);
+                case Datagram datagram -> deliver(datagram);
+                case PortUnreachable unreachable -> deliver(unreachable);
                 default -> throw new IllegalStateException(this + " has no socket for " + envelope);
             }
         }
@@ -506,11 +512,12 @@ public class NetworkStack implements Endpoint, Sockets {
         arrivals.observe();
     }
 
-    private void take(Segment segment) {
+    private void deliver(Segment segment) {
         var connection =
-                connections.get(ends(segment.from(), segment.fromPort(), segment.toPort()));
-        if (connection != null && connection.givesWayTo(segment)) {
-            connection.over();
+                connections.get(
+                        connectionKey(segment.from(), segment.fromPort(), segment.toPort()));
+        if (connection != null && connection.canBeReplacedBy(segment)) {
+            connection.markClosed();
             connection = null;
         }
         if (connection != null) {
@@ -529,17 +536,18 @@ public class NetworkStack implements Endpoint, Sockets {
         AcceptQueue found = null;
         var candidates = listeners.getOrDefault(segment.toPort(), List.of());
         for (var listener : candidates) {
-            if (listener.local().host() == segment.to()) {
+            if (listener.localAddress().host() == segment.to()) {
                 found = listener;
                 break;
             }
-            if (listener.local().host() == Address.ANY) {
+            if (listener.localAddress().host() == Address.ANY) {
                 found = listener;
             }
         }
         return found == null
                 ? null
-                : PortTable.balance(found, candidates, segment.from(), segment.fromPort());
+                : PortTable.selectReusePortHolder(
+                        found, candidates, segment.from(), segment.fromPort());
     }
 
     private void accept(Segment syn, AcceptQueue listener) {
@@ -550,7 +558,7 @@ public class NetworkStack implements Endpoint, Sockets {
                         new Address(syn.from(), syn.fromPort()),
                         new SocketOptionValues(listener.options()));
         add(connection);
-        names.addresses().reached(node, connection.local(), true);
+        names.addressLog().reached(node, connection.localAddress(), true);
         connection.accept(syn, listener);
     }
 
@@ -565,7 +573,7 @@ public class NetworkStack implements Endpoint, Sockets {
                             segment.fromPort(),
                             Math.max(0, segment.acknowledged()),
                             segment.end(),
-                            NOTHING,
+                            NO_SACK_BLOCKS,
                             0,
                             Flag.RST,
                             NO_BYTES,
@@ -573,20 +581,21 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    private void take(Datagram datagram) {
+    private void deliver(Datagram datagram) {
         var receivers = new ArrayList<UdpSocket>(1);
         for (var socket : udpSockets.getOrDefault(datagram.toPort(), List.of())) {
-            if (socket.isFor(datagram.to())
-                    && socket.listensTo(datagram.from(), datagram.fromPort())) {
+            if (socket.acceptsDestination(datagram.to())
+                    && socket.acceptsSource(datagram.from(), datagram.fromPort())) {
                 receivers.add(socket);
             }
         }
         if (Address.isMulticast(datagram.to())) {
-            receivers.forEach(socket -> socket.arrives(datagram));
+            receivers.forEach(socket -> socket.deliver(datagram));
         } else if (!receivers.isEmpty()) {
-            names.addresses().reached(node, new Address(datagram.to(), datagram.toPort()), false);
-            PortTable.balance(receivers.getFirst(), receivers, datagram.from(), datagram.fromPort())
-                    .arrives(datagram);
+            names.addressLog().reached(node, new Address(datagram.to(), datagram.toPort()), false);
+            PortTable.selectReusePortHolder(
+                            receivers.getFirst(), receivers, datagram.from(), datagram.fromPort())
+                    .deliver(datagram);
         } else {
             send(
                     new PortUnreachable(
@@ -597,11 +606,11 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    private void take(PortUnreachable unreachable) {
+    private void deliver(PortUnreachable unreachable) {
         for (var socket : udpSockets.getOrDefault(unreachable.toPort(), List.of())) {
-            if (socket.remote() != null
-                    && socket.listensTo(unreachable.from(), unreachable.fromPort())) {
-                socket.refused();
+            if (socket.remoteAddress() != null
+                    && socket.acceptsSource(unreachable.from(), unreachable.fromPort())) {
+                socket.onPortUnreachable();
                 return;
             }
         }

@@ -17,9 +17,9 @@ final class PortTable {
     static final int NONE = 0;
 
     /// The ephemeral port range: Linux's `ip_local_port_range`.
-    private static final int FIRST = 32_768;
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
-    private static final int COUNT = 28_232;
+    private static final int EPHEMERAL_PORT_COUNT = 28_232;
 
     private final Map<Integer, List<Holder>> holders = new HashMap<>(); // looked up, never iterated
     private int next;
@@ -28,44 +28,46 @@ final class PortTable {
     interface Holder {
 
         /// The bound address.
-        Address local();
+        Address localAddress();
 
         SocketOptionValues options();
 
         /// Whether it can share its port with other holders that also set `SO_REUSEADDR`.
-        default boolean shares() {
-            return options().has(SocketOption.SO_REUSEADDR);
+        default boolean reusesAddress() {
+            return options().isEnabled(SocketOption.SO_REUSEADDR);
         }
 
         /// Whether it splits the traffic of its port with other holders (`SO_REUSEPORT`).
-        default boolean balances() {
-            return options().has(SocketOption.SO_REUSEPORT);
+        default boolean reusesPort() {
+            return options().isEnabled(SocketOption.SO_REUSEPORT);
         }
 
         /// Whether it listens for connections, in which case `SO_REUSEADDR` does not share its
         /// port.
-        default boolean listens() {
+        default boolean isListening() {
             return false;
         }
 
         /// Whether outgoing connections must avoid its port.
-        default boolean reserves() {
+        default boolean reservesPort() {
             return true;
         }
     }
 
     /// @param start the offset of the first ephemeral port to allocate
     PortTable(int start) {
-        this.next = Math.floorMod(start, COUNT);
+        this.next = Math.floorMod(start, EPHEMERAL_PORT_COUNT);
     }
 
     /// Whether a holder may bind a port.
     boolean isFree(int port, Holder wantedBy) {
         for (var holder : holders.getOrDefault(port, List.of())) {
             if (holder != wantedBy
-                    && overlap(holder.local().host(), wantedBy.local().host())
-                    && !(holder.shares() && wantedBy.shares() && !holder.listens())
-                    && !(holder.balances() && wantedBy.balances())) {
+                    && overlap(holder.localAddress().host(), wantedBy.localAddress().host())
+                    && !(holder.reusesAddress()
+                            && wantedBy.reusesAddress()
+                            && !holder.isListening())
+                    && !(holder.reusesPort() && wantedBy.reusesPort())) {
                 return false;
             }
         }
@@ -74,13 +76,15 @@ final class PortTable {
 
     /// Returns the holder that gets a peer's traffic: `found` itself, or with `SO_REUSEPORT` any
     /// candidate on the same address, but always the same one for this peer.
-    static <H extends Holder> H balance(H found, List<H> candidates, int host, int port) {
-        if (!found.balances()) {
+    static <H extends Holder> H selectReusePortHolder(
+            H found, List<H> candidates, int host, int port) {
+        if (!found.reusesPort()) {
             return found;
         }
         var group =
                 candidates.stream()
-                        .filter(it -> it.balances() && it.local().equals(found.local()))
+                        .filter(it ->
+                                it.reusesPort() && it.localAddress().equals(found.localAddress()))
                         .toList();
         return group.get(Math.floorMod(host + port, group.size()));
     }
@@ -94,17 +98,17 @@ final class PortTable {
     }
 
     /// Whether a port is unused, or used only by connections.
-    boolean isForConnections(int port) {
-        return holders.getOrDefault(port, List.of()).stream().noneMatch(Holder::reserves);
+    boolean hasOnlyConnections(int port) {
+        return holders.getOrDefault(port, List.of()).stream().noneMatch(Holder::reservesPort);
     }
 
     /// Allocates the next ephemeral port.
     ///
     /// @param suits whether a port is acceptable
-    int choose(IntPredicate suits) {
-        for (int tried = 0; tried < COUNT; tried++) {
-            int port = FIRST + next;
-            next = (next + 1) % COUNT;
+    int allocateEphemeral(IntPredicate suits) {
+        for (int tried = 0; tried < EPHEMERAL_PORT_COUNT; tried++) {
+            int port = FIRST_EPHEMERAL_PORT + next;
+            next = (next + 1) % EPHEMERAL_PORT_COUNT;
             if (suits.test(port)) {
                 return port;
             }
@@ -112,7 +116,7 @@ final class PortTable {
         return NONE;
     }
 
-    void take(int port, Holder by) {
+    void bind(int port, Holder by) {
         holders.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(by);
     }
 

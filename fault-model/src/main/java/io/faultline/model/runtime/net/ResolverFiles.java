@@ -16,10 +16,10 @@ public final class ResolverFiles {
 
     private static final String HOSTS = "/etc/hosts";
     private static final String RESOLV_CONF = "/etc/resolv.conf";
-    private static final String SERVER = Address.text(NameServer.ADDRESS);
+    private static final String NAME_SERVER_ADDRESS = Address.format(NameServer.ADDRESS);
 
-    private static final Pattern NAMES_SERVER =
-            Pattern.compile("(?m)^nameserver[ \\t]+" + Pattern.quote(SERVER) + "\\b");
+    private static final Pattern NAME_SERVER_LINE =
+            Pattern.compile("(?m)^nameserver[ \\t]+" + Pattern.quote(NAME_SERVER_ADDRESS) + "\\b");
 
     private ResolverFiles() {}
 
@@ -32,23 +32,24 @@ public final class ResolverFiles {
     /// @param root the real directory with the program's files
     public static Map<String, String> generate(NetworkStack stack, Path root) {
         boolean reachesServer =
-                read(root, RESOLV_CONF).map(it -> NAMES_SERVER.matcher(it).find()).orElse(true);
+                read(root, RESOLV_CONF).map(it -> NAME_SERVER_LINE.matcher(it).find()).orElse(true);
         var hosts = new StringBuilder("127.0.0.1 localhost\n");
         for (var host : reachesServer ? List.of(stack) : stack.names().stacks()) {
-            hosts.append(Address.text(host.address()) + " " + host.host().id() + "\n");
+            hosts.append(Address.format(host.address()) + " " + host.host().id() + "\n");
         }
         if (!reachesServer) {
             for (var records : stack.names().aliases()) {
                 for (var host : records.published()) {
                     hosts.append(
-                            Address.text(stack.names().address(host))
+                            Address.format(stack.names().address(host))
                                     + " "
                                     + records.alias().name()
                                     + "\n");
                 }
             }
         }
-        return Map.of(HOSTS, hosts.toString(), RESOLV_CONF, "nameserver " + SERVER + "\n");
+        return Map.of(
+                HOSTS, hosts.toString(), RESOLV_CONF, "nameserver " + NAME_SERVER_ADDRESS + "\n");
     }
 
     /// The text of the program's own `/etc/hosts`; empty if it has none.

@@ -4,34 +4,34 @@ package io.faultline.model.runtime.net;
 /// bounds: at least 200 ms more than a round trip, and at most two minutes.
 final class RetransmissionTimeout {
 
-    static final long INITIAL = 1_000_000_000;
-    static final long LEAST = 200_000_000;
-    static final long MOST = 120_000_000_000L;
+    static final long INITIAL_NANOS = 1_000_000_000;
+    static final long MIN_NANOS = 200_000_000;
+    static final long MAX_NANOS = 120_000_000_000L;
 
     private static final long UNKNOWN = -1;
 
-    private long smoothed = UNKNOWN;
-    private long variation;
+    private long smoothedRtt = UNKNOWN;
+    private long rttVariation;
     private int losses;
 
     /// Adds a round-trip sample from a segment that was not retransmitted.
-    void measured(long roundTrip) {
-        if (smoothed == UNKNOWN) {
-            smoothed = roundTrip;
-            variation = roundTrip / 2;
+    void addSample(long roundTrip) {
+        if (smoothedRtt == UNKNOWN) {
+            smoothedRtt = roundTrip;
+            rttVariation = roundTrip / 2;
         } else {
-            variation += (Math.abs(smoothed - roundTrip) - variation) / 4;
-            smoothed += (roundTrip - smoothed) / 8;
+            rttVariation += (Math.abs(smoothedRtt - roundTrip) - rttVariation) / 4;
+            smoothedRtt += (roundTrip - smoothedRtt) / 8;
         }
     }
 
     /// Doubles the timeout after it has expired.
-    void expired() {
+    void backOff() {
         losses++;
     }
 
     /// Resets the backoff.
-    void answered() {
+    void resetBackoff() {
         losses = 0;
     }
 
@@ -41,11 +41,14 @@ final class RetransmissionTimeout {
 
     /// The smoothed round-trip time; 0 before the first sample.
     long roundTrip() {
-        return Math.max(0, smoothed);
+        return Math.max(0, smoothedRtt);
     }
 
     long nanos() {
-        long base = smoothed == UNKNOWN ? INITIAL : smoothed + Math.max(LEAST, 4 * variation);
-        return base >= MOST >> Math.min(losses, 40) ? MOST : base << losses;
+        long base =
+                smoothedRtt == UNKNOWN
+                        ? INITIAL_NANOS
+                        : smoothedRtt + Math.max(MIN_NANOS, 4 * rttVariation);
+        return base >= MAX_NANOS >> Math.min(losses, 40) ? MAX_NANOS : base << losses;
     }
 }

@@ -14,7 +14,7 @@ abstract sealed class SimulatedSocket implements SocketCalls permits TcpSocket, 
     }
 
     @Override
-    public void watch(Runnable changed) {
+    public void addReadinessListener(Runnable changed) {
         this.changed = changed;
     }
 

@@ -10,15 +10,15 @@ final class SocketOptionValues {
 
     /// The bounds of the auto-tuned send buffer: its size for a new connection over Ethernet, and
     /// the maximum of `tcp_wmem`.
-    static final long LEAST_SENT = 87_040;
+    static final long MIN_AUTO_SEND_BUFFER = 87_040;
 
-    static final long MOST_SENT = 4_194_304;
+    static final long MAX_AUTO_SEND_BUFFER = 4_194_304;
 
     /// `rmem_max` and `wmem_max`.
-    private static final int MOST_CHOSEN = 212_992;
+    private static final int MAX_EXPLICIT_BUFFER = 212_992;
 
     private static final int[] DEFAULTS =
-            Stream.of(SocketOption.values()).mapToInt(SocketOption::initial).toArray();
+            Stream.of(SocketOption.values()).mapToInt(SocketOption::defaultValue).toArray();
 
     private final int[] values;
 
@@ -38,7 +38,7 @@ final class SocketOptionValues {
     }
 
     /// Whether an option is non-zero.
-    boolean has(SocketOption option) {
+    boolean isEnabled(SocketOption option) {
         return get(option) != 0;
     }
 
@@ -48,10 +48,10 @@ final class SocketOptionValues {
     int get(int level, int number) {
         return switch (SocketOption.TABLE.find(SocketOption.key(level, number)).orElse(null)) {
             case null -> -Errno.ENOPROTOOPT;
-            case SocketOption it when it == SocketOption.SO_SNDBUF && !has(it) ->
-                    (int) LEAST_SENT / 2;
-            case SocketOption it when it == SocketOption.SO_RCVBUF && !has(it) ->
-                    TcpReceiver.INITIAL;
+            case SocketOption it when it == SocketOption.SO_SNDBUF && !isEnabled(it) ->
+                    (int) MIN_AUTO_SEND_BUFFER / 2;
+            case SocketOption it when it == SocketOption.SO_RCVBUF && !isEnabled(it) ->
+                    TcpReceiver.INITIAL_BUFFER_SIZE;
             case SocketOption option -> get(option);
         };
     }
@@ -64,12 +64,13 @@ final class SocketOptionValues {
         if (option == null) {
             return -Errno.ENOPROTOOPT;
         }
-        var stored = option.stored(value);
+        var stored = option.storedValue(value);
         if (stored.isEmpty()) {
             return -Errno.EINVAL;
         }
         boolean isBuffer = option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF;
-        values[option.ordinal()] = isBuffer ? Math.min(value, MOST_CHOSEN) : stored.getAsInt();
+        values[option.ordinal()] =
+                isBuffer ? Math.min(value, MAX_EXPLICIT_BUFFER) : stored.getAsInt();
         return 0;
     }
 }

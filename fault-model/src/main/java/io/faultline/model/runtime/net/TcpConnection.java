@@ -23,20 +23,20 @@ import java.util.Optional;
 final class TcpConnection implements PortTable.Holder {
 
     /// The timeout for a SYN-ACK: five retries, `tcp_synack_retries`.
-    static final long PATIENCE_OF_SERVERS = 63_000_000_000L;
+    static final long SYN_ACK_TIMEOUT = 63_000_000_000L;
 
     /// The duration of TIME_WAIT, and how long an orphaned connection waits for the peer's FIN:
     /// `tcp_fin_timeout`.
-    static final long MEMORY = 60_000_000_000L;
+    static final long FIN_TIMEOUT = 60_000_000_000L;
 
     /// How long `connect` takes to fail if no host has the address: three ARP requests.
     private static final long ARP_TIMEOUT = 3_000_000_000L;
 
     /// The timeout of a delayed acknowledgement (RFC 1122, 4.2.3.2).
-    private static final long DELAY = 40_000_000;
+    private static final long DELAYED_ACK_TIMEOUT = 40_000_000;
 
     /// The number of initial segments that are acknowledged without delay.
-    private static final int AT_ONCE = 16;
+    private static final int QUICK_ACK_SEGMENTS = 16;
 
     /// The least time between two responses to invalid segments: `tcp_invalid_ratelimit`.
     private static final long INVALID_RATE_LIMIT = 500_000_000;
@@ -56,52 +56,53 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     private final NetworkStack stack;
-    private final Address local;
+    private final Address localAddress;
     private final Address remote;
     private final SocketOptionValues options;
     private final TcpSender sender;
     private final TcpReceiver receiver;
     private final Course course = new Course();
-    private final int largest;
+    private final int maxSegmentSize;
     private AcceptQueue listener;
-    private Runnable changed = () -> {};
+    private Runnable onChange = () -> {};
     private State state;
 
     /// Present at the end that has opened a connection to another host.
     private Optional<AttemptTimer> attempts = Optional.empty();
 
     private boolean isOrphan;
-    private boolean endedFirst;
+    private boolean isActiveCloser;
     private int error;
 
-    private long wake = NEVER;
+    private long timerAt = NEVER;
     private long acknowledgeAt = NEVER;
     private long forgetAt = NEVER;
-    private long answersInvalidAt;
+    private long nextChallengeAckAt;
     private long lastHeard;
     private long lastSent;
     private long lastProbe;
     private int probes;
-    private int received;
-    private long lastData;
-    private long unanswered;
-    private long takenInRow; // bytes, since the program wrote the last time
-    private boolean converses;
+    private int receivedSegments;
+    private long lastDataAt;
+    private long unacknowledgedBytes;
+    private long bytesSinceLastWrite; // bytes, since the program wrote the last time
+    private boolean isPingPongMode;
 
-    TcpConnection(NetworkStack stack, Address local, Address remote, SocketOptionValues options) {
+    TcpConnection(
+            NetworkStack stack, Address localAddress, Address remote, SocketOptionValues options) {
         this.stack = stack;
-        this.local = local;
+        this.localAddress = localAddress;
         this.remote = remote;
         this.options = options;
-        this.largest = stack.largestSegment(remote);
-        this.sender = new TcpSender(this, Kronos.currentTime(), largest);
+        this.maxSegmentSize = stack.maxSegmentSize(remote);
+        this.sender = new TcpSender(this, Kronos.currentTime(), maxSegmentSize);
         this.receiver = new TcpReceiver(options);
         this.lastHeard = Kronos.currentTime();
     }
 
     @Override
-    public Address local() {
-        return local;
+    public Address localAddress() {
+        return localAddress;
     }
 
     Address remote() {
@@ -109,11 +110,11 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     Flow flow() {
-        return new Flow(local, remote);
+        return new Flow(localAddress, remote);
     }
 
     /// When it last sent or received a segment.
-    long lastPacket() {
+    long lastPacketTime() {
         return Math.max(lastSent, lastHeard);
     }
 
@@ -123,8 +124,8 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     /// Sets the callback that notifies the socket of state changes.
-    void tell(Runnable changed) {
-        this.changed = changed;
+    void setChangeCallback(Runnable changed) {
+        this.onChange = changed;
     }
 
     void connect() {
@@ -138,7 +139,7 @@ final class TcpConnection implements PortTable.Holder {
         this.listener = listener;
         state = State.ACCEPTING;
         receiver.begin(syn.end());
-        sender.hear(sender.next(), syn.beyond(), syn.window());
+        sender.onAck(sender.nextSequence(), syn.beyond(), syn.window());
         sender.open();
     }
 
@@ -155,15 +156,15 @@ final class TcpConnection implements PortTable.Holder {
         return state == State.CONNECTING || state == State.ACCEPTING;
     }
 
-    boolean isOver() {
+    boolean isClosed() {
         return state == State.OVER || state == State.TIME_WAIT;
     }
 
     /// Whether a new connection between the same ports may take its place (RFC 6191).
-    boolean givesWayTo(Segment segment) {
+    boolean canBeReplacedBy(Segment segment) {
         return state == State.TIME_WAIT
                 && segment.flag() == Flag.SYN
-                && segment.sequence() > receiver.next();
+                && segment.sequence() > receiver.nextSequence();
     }
 
     // Calls from the socket.
@@ -173,20 +174,22 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     /// Whether the peer's FIN has arrived.
-    boolean hasEnded() {
-        return receiver.hasEnded();
+    boolean hasReceivedFin() {
+        return receiver.hasReceivedFin();
     }
 
     /// Whether a program may write, in the view of `poll`: a third of the buffer is free.
-    boolean hasRoom() {
-        return 3 * sender.held() <= 2 * room();
+    boolean isWritable() {
+        return 3 * sender.bufferedBytes() <= 2 * sendBufferSize();
     }
 
-    private long room() {
-        return options.has(SocketOption.SO_SNDBUF)
+    private long sendBufferSize() {
+        return options.isEnabled(SocketOption.SO_SNDBUF)
                 ? options.get(SocketOption.SO_SNDBUF)
                 : Math.clamp(
-                        sender.room(), SocketOptionValues.LEAST_SENT, SocketOptionValues.MOST_SENT);
+                        sender.autoTunedBufferSize(),
+                        SocketOptionValues.MIN_AUTO_SEND_BUFFER,
+                        SocketOptionValues.MAX_AUTO_SEND_BUFFER);
     }
 
     TcpInfo info() {
@@ -201,13 +204,13 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     private TcpInfo.State closingState() {
-        if (!sender.hasEnded()) {
-            return receiver.hasEnded() ? TcpInfo.State.CLOSE_WAIT : TcpInfo.State.ESTABLISHED;
+        if (!sender.isOutputShutdown()) {
+            return receiver.hasReceivedFin() ? TcpInfo.State.CLOSE_WAIT : TcpInfo.State.ESTABLISHED;
         }
-        if (receiver.hasEnded()) {
-            return endedFirst ? TcpInfo.State.CLOSING : TcpInfo.State.LAST_ACK;
+        if (receiver.hasReceivedFin()) {
+            return isActiveCloser ? TcpInfo.State.CLOSING : TcpInfo.State.LAST_ACK;
         }
-        return sender.isDone() ? TcpInfo.State.FIN_WAIT2 : TcpInfo.State.FIN_WAIT1;
+        return sender.isFinAcknowledged() ? TcpInfo.State.FIN_WAIT2 : TcpInfo.State.FIN_WAIT1;
     }
 
     int error() {
@@ -225,8 +228,10 @@ final class TcpConnection implements PortTable.Holder {
     int read(byte[] to, int offset, int length) {
         int read = receiver.read(to, offset, length);
         if (state == State.OPEN
-                && (receiver.hasNews()
-                        || acknowledgeAt != NEVER && !converses && receiver.available() == 0)) {
+                && (receiver.isWindowUpdateDue()
+                        || acknowledgeAt != NEVER
+                                && !isPingPongMode
+                                && receiver.available() == 0)) {
             acknowledge();
         }
         return read;
@@ -234,15 +239,15 @@ final class TcpConnection implements PortTable.Holder {
 
     /// @return the number of bytes that fitted into the send buffer
     int write(byte[] from, int offset, int length) {
-        int count = (int) Math.min(length, room() - sender.held());
+        int count = (int) Math.min(length, sendBufferSize() - sender.bufferedBytes());
         if (count <= 0) {
             return 0;
         }
-        if (received > 0 && Kronos.currentTime() - lastData < DELAY) {
-            converses = true;
+        if (receivedSegments > 0 && Kronos.currentTime() - lastDataAt < DELAYED_ACK_TIMEOUT) {
+            isPingPongMode = true;
         }
-        takenInRow = 0;
-        attempts.ifPresent(AttemptTimer::wrote);
+        bytesSinceLastWrite = 0;
+        attempts.ifPresent(AttemptTimer::onWrite);
         var bytes = new byte[count];
         System.arraycopy(from, offset, bytes, 0, count);
         sender.add(bytes);
@@ -251,7 +256,7 @@ final class TcpConnection implements PortTable.Holder {
 
     /// @return 1, or 0 if the send buffer is full
     int writeUrgent(byte value) {
-        if (sender.held() >= room()) {
+        if (sender.bufferedBytes() >= sendBufferSize()) {
             return 0;
         }
         sender.addUrgent(value);
@@ -260,32 +265,32 @@ final class TcpConnection implements PortTable.Holder {
 
     /// Whether the peer has acknowledged all data and the FIN, or never will.
     boolean isFlushed() {
-        return isOver() || sender.isDone();
+        return isClosed() || sender.isFinAcknowledged();
     }
 
     /// The value of `TCP_QUICKACK`.
-    boolean acknowledgesAtOnce() {
-        return !converses;
+    boolean isQuickAck() {
+        return !isPingPongMode;
     }
 
     /// Sets `TCP_QUICKACK`. As on Linux, the next exchange of data may reset it.
-    void acknowledgeAtOnce(boolean atOnce) {
-        converses = !atOnce;
+    void setQuickAck(boolean atOnce) {
+        isPingPongMode = !atOnce;
         if (atOnce && state == State.OPEN && acknowledgeAt != NEVER) {
             acknowledge();
         }
     }
 
     /// Whether Nagle's algorithm is bypassed.
-    boolean sendsAtOnce() {
-        return options.has(SocketOption.TCP_NODELAY) || sender.hasEnded();
+    boolean bypassesNagle() {
+        return options.isEnabled(SocketOption.TCP_NODELAY) || sender.isOutputShutdown();
     }
 
     /// Shuts down the sending direction.
-    void end() {
-        if (!sender.hasEnded() && !isOver()) {
-            endedFirst = !receiver.hasEnded();
-            sender.end();
+    void shutdownOutput() {
+        if (!sender.isOutputShutdown() && !isClosed()) {
+            isActiveCloser = !receiver.hasReceivedFin();
+            sender.shutdownOutput();
         }
     }
 
@@ -293,32 +298,32 @@ final class TcpConnection implements PortTable.Holder {
     ///
     /// @param atOnce whether to reset the connection and discard unsent data
     void close(boolean atOnce) {
-        changed = () -> {};
+        onChange = () -> {};
         isOrphan = true;
-        attempts.ifPresent(stack.runsPrograms() ? AttemptTimer::closed : AttemptTimer::failed);
-        if (isOver()) {
+        attempts.ifPresent(stack.runsPrograms() ? AttemptTimer::onClose : AttemptTimer::onFailure);
+        if (isClosed()) {
             return;
         }
         if (state == State.CONNECTING) {
-            over();
+            markClosed();
         } else if (atOnce || receiver.available() > 0) {
             reset();
         } else {
-            end();
-            forgetIfDone();
+            shutdownOutput();
+            closeIfBothEnded();
         }
     }
 
     /// Sends a reset and closes the connection.
     void reset() {
-        send(sender.next(), Flag.RST, NO_BYTES);
-        over();
+        send(sender.nextSequence(), Flag.RST, NO_BYTES);
+        markClosed();
     }
 
     /// Resets the peer, and fails as if the peer had reset it.
     void abort() {
-        send(sender.next(), Flag.RST, NO_BYTES);
-        takeReset();
+        send(sender.nextSequence(), Flag.RST, NO_BYTES);
+        receiveReset();
     }
 
     // Incoming segments.
@@ -331,81 +336,83 @@ final class TcpConnection implements PortTable.Holder {
         probes = 0;
         if (segment.flag() == Flag.RST) {
             if (isExpected(segment)) {
-                takeReset();
+                receiveReset();
             }
             return;
         }
         if (state == State.CONNECTING) {
-            receiveAnswer(segment);
+            receiveInSynSent(segment);
             return;
         }
         if (segment.flag() == Flag.SYN) {
             if (state == State.ACCEPTING && !segment.acknowledges()) {
                 return; // Its answer will be repeated.
             }
-            answerInvalid(); // A peer that has forgotten this connection finds out (RFC 5961).
+            sendChallengeAck(); // A peer that has forgotten this connection finds out (RFC 5961).
             return;
         }
         if (state == State.ACCEPTING && !establish(segment)) {
             return;
         }
-        takeData(segment);
-        if (segment.acknowledged() > sender.next()) {
+        receiveData(segment);
+        if (segment.acknowledged() > sender.nextSequence()) {
             return;
         }
         if (segment.acknowledges() && state != State.OVER) {
-            long held = sender.held();
-            sender.hear(segment.acknowledged(), segment.beyond(), segment.window());
-            if (sender.held() < held && hasRoom()) {
-                changed.run();
+            long held = sender.bufferedBytes();
+            sender.onAck(segment.acknowledged(), segment.beyond(), segment.window());
+            if (sender.bufferedBytes() < held && isWritable()) {
+                onChange.run();
             }
-            wakeAt(probeAt());
+            scheduleTimer(nextKeepaliveAt());
         }
-        forgetIfDone();
+        closeIfBothEnded();
     }
 
     private boolean isExpected(Segment reset) {
         return state == State.CONNECTING
-                ? reset.acknowledged() == sender.next()
-                : reset.sequence() >= receiver.next()
-                        && reset.sequence() <= receiver.next() + receiver.offer();
+                ? reset.acknowledged() == sender.nextSequence()
+                : reset.sequence() >= receiver.nextSequence()
+                        && reset.sequence() <= receiver.nextSequence() + receiver.advertiseWindow();
     }
 
-    private void takeReset() {
+    private void receiveReset() {
         switch (state) {
-            case TIME_WAIT -> over(); // It was closed in order: no error (RFC 9293, 3.10.7.4).
+            case TIME_WAIT ->
+                    markClosed(); // It was closed in order: no error (RFC 9293, 3.10.7.4).
             case CONNECTING -> fail(ECONNREFUSED);
-            default -> fail(receiver.hasEnded() ? EPIPE : ECONNRESET);
+            default -> fail(receiver.hasReceivedFin() ? EPIPE : ECONNRESET);
         }
     }
 
-    private void receiveAnswer(Segment segment) {
-        if (segment.acknowledges() && segment.acknowledged() != sender.next()) {
+    private void receiveInSynSent(Segment segment) {
+        if (segment.acknowledges() && segment.acknowledged() != sender.nextSequence()) {
             stack.refuse(segment); // It is from a connection before this one.
         } else if (segment.flag() == Flag.SYN) {
             receiver.begin(segment.end());
             if (segment.acknowledges()) {
                 state = State.OPEN;
-                attempts.ifPresent(AttemptTimer::connected);
-                sender.hear(segment.acknowledged(), segment.beyond(), segment.window());
+                attempts.ifPresent(AttemptTimer::onConnect);
+                sender.onAck(segment.acknowledged(), segment.beyond(), segment.window());
                 acknowledge();
-                changed.run();
-                stack.flows().opened(this);
+                onChange.run();
+                stack.flows().onEstablished(this);
             } else { // Both ends have begun at once.
                 state = State.ACCEPTING;
-                send(sender.acknowledged(), Flag.SYN, NO_BYTES);
+                send(sender.firstUnacknowledged(), Flag.SYN, NO_BYTES);
             }
         }
     }
 
     /// Completes the handshake if the segment acknowledges this end's SYN.
     private boolean establish(Segment segment) {
-        if (segment.acknowledged() != sender.next() || listener != null && listener.isFull()) {
+        if (segment.acknowledged() != sender.nextSequence()
+                || listener != null && listener.isFull()) {
             return false;
         }
         state = State.OPEN;
         if (listener == null) {
-            changed.run();
+            onChange.run();
         } else if (listener.isClosed()) {
             reset();
             return false;
@@ -413,147 +420,150 @@ final class TcpConnection implements PortTable.Holder {
             listener.add(this);
             listener = null;
         }
-        stack.flows().opened(this);
+        stack.flows().onEstablished(this);
         return true;
     }
 
-    private void takeData(Segment segment) {
+    private void receiveData(Segment segment) {
         if (segment.end() == segment.sequence()) {
-            if (segment.sequence() < receiver.next()) {
-                answerInvalid(); // A probe, or the late duplicate of an acknowledgement.
+            if (segment.sequence() < receiver.nextSequence()) {
+                sendChallengeAck(); // A probe, or the late duplicate of an acknowledgement.
             }
             return;
         }
-        if (segment.end() > receiver.next() && segment.sequence() <= receiver.next()) {
+        if (segment.end() > receiver.nextSequence()
+                && segment.sequence() <= receiver.nextSequence()) {
             attempts.ifPresent(
-                    segment.bytes().length > 0 ? AttemptTimer::received : AttemptTimer::failed);
+                    segment.bytes().length > 0 ? AttemptTimer::onReceive : AttemptTimer::onFailure);
         }
-        if (isOrphan && segment.bytes().length > 0 && segment.end() > receiver.next()) {
+        if (isOrphan && segment.bytes().length > 0 && segment.end() > receiver.nextSequence()) {
             reset(); // No program will ever read it.
             return;
         }
         boolean hadGap = receiver.hasGap();
-        long before = receiver.next();
-        boolean isNext = receiver.take(segment);
-        long inRow = takenInRow + receiver.next() - before;
-        stack.observeInRow(this, takenInRow, inRow);
-        takenInRow = inRow;
-        received++;
-        lastData = lastHeard;
-        unanswered += segment.bytes().length;
+        long before = receiver.nextSequence();
+        boolean isNext = receiver.receive(segment);
+        long inRow = bytesSinceLastWrite + receiver.nextSequence() - before;
+        stack.observeReceivedWithoutReply(this, bytesSinceLastWrite, inRow);
+        bytesSinceLastWrite = inRow;
+        receivedSegments++;
+        lastDataAt = lastHeard;
+        unacknowledgedBytes += segment.bytes().length;
         if (!isNext
                 || hadGap
                 || segment.flag() == Flag.FIN
-                || unanswered > largest
-                || !converses && received <= AT_ONCE) {
+                || unacknowledgedBytes > maxSegmentSize
+                || !isPingPongMode && receivedSegments <= QUICK_ACK_SEGMENTS) {
             acknowledge();
         } else if (acknowledgeAt == NEVER) {
-            acknowledgeAt = Kronos.currentTime() + DELAY;
-            wakeAt(acknowledgeAt);
+            acknowledgeAt = Kronos.currentTime() + DELAYED_ACK_TIMEOUT;
+            scheduleTimer(acknowledgeAt);
         }
         if (isNext) {
-            changed.run();
+            onChange.run();
         }
     }
 
     /// Closes the connection once both directions have ended. The end that closed first enters
     /// TIME_WAIT.
-    private void forgetIfDone() {
-        if (state != State.OPEN || !sender.isDone()) {
+    private void closeIfBothEnded() {
+        if (state != State.OPEN || !sender.isFinAcknowledged()) {
             return;
         }
-        if (receiver.hasEnded()) {
-            if (endedFirst) {
+        if (receiver.hasReceivedFin()) {
+            if (isActiveCloser) {
                 state = State.TIME_WAIT;
-                forgetAt = Kronos.currentTime() + MEMORY;
-                wakeAt(forgetAt);
-                changed.run();
+                forgetAt = Kronos.currentTime() + FIN_TIMEOUT;
+                scheduleTimer(forgetAt);
+                onChange.run();
             } else {
-                over();
+                markClosed();
             }
         } else if (isOrphan && forgetAt == NEVER) {
-            forgetAt = Kronos.currentTime() + MEMORY;
-            wakeAt(forgetAt);
+            forgetAt = Kronos.currentTime() + FIN_TIMEOUT;
+            scheduleTimer(forgetAt);
         }
     }
 
     private void fail(int error) {
         this.error = error;
-        attempts.ifPresent(AttemptTimer::failed);
+        attempts.ifPresent(AttemptTimer::onFailure);
         if (!isOrphan) {
             stack.observe(this, error);
         }
-        over();
+        markClosed();
     }
 
     /// Closes the connection. The program can still read the data that has arrived.
-    void over() {
+    void markClosed() {
         state = State.OVER;
         stack.forget(this);
-        changed.run();
+        onChange.run();
     }
 
     // Outgoing segments and timers.
 
     void send(long sequence, Flag flag, byte[] bytes) {
-        boolean acknowledges = receiver.next() >= 0;
+        boolean acknowledges = receiver.nextSequence() >= 0;
         stack.send(
                 new Segment(
-                        local.host(),
-                        local.port(),
+                        localAddress.host(),
+                        localAddress.port(),
                         remote.host(),
                         remote.port(),
                         sequence,
-                        acknowledges ? receiver.next() : SocketMessage.NOTHING,
-                        receiver.beyond(),
-                        receiver.offer(),
+                        acknowledges ? receiver.nextSequence() : SocketMessage.NO_ACK,
+                        receiver.sackBlocks(),
+                        receiver.advertiseWindow(),
                         flag,
                         bytes,
                         course));
         lastSent = Kronos.currentTime();
-        unanswered = 0;
+        unacknowledgedBytes = 0;
         acknowledgeAt = NEVER;
     }
 
     private void acknowledge() {
-        send(sender.next(), Flag.NONE, NO_BYTES);
+        send(sender.nextSequence(), Flag.NONE, NO_BYTES);
     }
 
     /// Acknowledges a SYN, or an empty segment before the window. The response may itself arrive
     /// late and be acknowledged, so Linux limits the rate (`tcp_oow_rate_limited`).
-    private void answerInvalid() {
+    private void sendChallengeAck() {
         long now = Kronos.currentTime();
-        if (now >= answersInvalidAt) {
-            answersInvalidAt = now + INVALID_RATE_LIMIT;
+        if (now >= nextChallengeAckAt) {
+            nextChallengeAckAt = now + INVALID_RATE_LIMIT;
             acknowledge();
         }
     }
 
     /// Sends a keepalive or zero-window probe, which has an already acknowledged sequence number.
     void probe() {
-        send(sender.acknowledged() - 1, Flag.NONE, NO_BYTES);
+        send(sender.firstUnacknowledged() - 1, Flag.NONE, NO_BYTES);
     }
 
     /// Ensures that the connection's timer fires no later than the given time.
-    void wakeAt(long time) {
-        if (time < wake) {
-            wake = time;
-            stack.wake(this, time);
+    void scheduleTimer(long time) {
+        if (time < timerAt) {
+            timerAt = time;
+            stack.scheduleTimer(this, time);
         }
     }
 
     /// Applies changed socket options.
     void optionsChanged() {
         if (state == State.OPEN) {
-            wakeAt(probeAt());
+            scheduleTimer(nextKeepaliveAt());
             sender.transmit();
         }
     }
 
     /// When the next keepalive probe is due. Linux sends none while data is unsent or
     /// unacknowledged (`tcp_keepalive_timer`), so only the retransmission timeout applies then.
-    private long probeAt() {
-        if (!options.has(SocketOption.SO_KEEPALIVE) || isOver() || sender.held() > 0) {
+    private long nextKeepaliveAt() {
+        if (!options.isEnabled(SocketOption.SO_KEEPALIVE)
+                || isClosed()
+                || sender.bufferedBytes() > 0) {
             return NEVER;
         }
         return Math.max(
@@ -564,24 +574,25 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     /// Handles the timers that are due.
-    void awake(long time) {
-        if (state == State.OVER || time != wake) {
+    void onTimer(long time) {
+        if (state == State.OVER || time != timerAt) {
             return;
         }
-        wake = NEVER;
+        timerAt = NEVER;
         if (forgetAt <= time) {
-            over();
+            markClosed();
             return;
         }
-        if (sender.due() <= time && !sender.expire(patience())) {
+        if (sender.retransmitAt() <= time
+                && !sender.onRetransmissionTimeout(retransmissionLimitNanos())) {
             timeOut();
             return;
         }
         if (acknowledgeAt <= time) {
-            converses = false;
+            isPingPongMode = false;
             acknowledge();
         }
-        if (probeAt() <= time) {
+        if (nextKeepaliveAt() <= time) {
             // With a user timeout, that replaces the number of probes (`tcp_keepalive_timer`).
             if (userTimeout() == NEVER
                     ? probes >= options.get(SocketOption.TCP_KEEPCNT)
@@ -593,7 +604,10 @@ final class TcpConnection implements PortTable.Holder {
             lastProbe = time;
             probe();
         }
-        wakeAt(Math.min(Math.min(sender.due(), acknowledgeAt), Math.min(forgetAt, probeAt())));
+        scheduleTimer(
+                Math.min(
+                        Math.min(sender.retransmitAt(), acknowledgeAt),
+                        Math.min(forgetAt, nextKeepaliveAt())));
     }
 
     /// Linux reports the last routing error instead of the timeout (`sk_err_soft`).
@@ -603,7 +617,7 @@ final class TcpConnection implements PortTable.Holder {
 
     /// `TCP_USER_TIMEOUT` in nanoseconds; [Long#MAX_VALUE] if it is not set.
     long userTimeout() {
-        return options.has(SocketOption.TCP_USER_TIMEOUT) && state != State.ACCEPTING
+        return options.isEnabled(SocketOption.TCP_USER_TIMEOUT) && state != State.ACCEPTING
                 ? MILLISECOND * options.get(SocketOption.TCP_USER_TIMEOUT)
                 : NEVER;
     }
@@ -611,29 +625,31 @@ final class TcpConnection implements PortTable.Holder {
     /// The time that the SYN and its `TCP_SYNCNT` retries take: 127 s by default.
     private long connectTimeout() {
         long total = 0;
-        long timeout = RetransmissionTimeout.INITIAL;
+        long timeout = RetransmissionTimeout.INITIAL_NANOS;
         for (int retries = 0; retries <= options.get(SocketOption.TCP_SYNCNT); retries++) {
             total += timeout;
-            timeout = Math.min(2 * timeout, RetransmissionTimeout.MOST);
+            timeout = Math.min(2 * timeout, RetransmissionTimeout.MAX_NANOS);
         }
         return total;
     }
 
-    private long patience() {
+    private long retransmissionLimitNanos() {
         return switch (state) {
             case CONNECTING -> stack.isVacant(remote.host()) ? ARP_TIMEOUT : connectTimeout();
-            case ACCEPTING -> PATIENCE_OF_SERVERS;
+            case ACCEPTING -> SYN_ACK_TIMEOUT;
             default ->
                     userTimeout() != NEVER
                             ? userTimeout()
-                            : isOrphan ? TcpSender.PATIENCE_OF_ORPHANS : TcpSender.PATIENCE;
+                            : isOrphan
+                                    ? TcpSender.ORPHAN_RETRANSMISSION_LIMIT_NANOS
+                                    : TcpSender.RETRANSMISSION_LIMIT_NANOS;
         };
     }
 
     // Port ownership.
 
     @Override
-    public boolean reserves() {
+    public boolean reservesPort() {
         return false;
     }
 }

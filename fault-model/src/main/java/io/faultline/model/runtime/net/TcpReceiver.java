@@ -16,80 +16,80 @@ import java.util.stream.LongStream;
 /// `tcp_rmem` to half its maximum.
 final class TcpReceiver {
 
-    static final int INITIAL = 65_536;
-    private static final int MOST = 3_145_728;
-    private static final long NOWHERE = -1;
-    private static final long[] NOTHING = {};
+    static final int INITIAL_BUFFER_SIZE = 65_536;
+    private static final int MAX_BUFFER_SIZE = 3_145_728;
+    private static final long NO_SEQUENCE = -1;
+    private static final long[] NO_SACK_BLOCKS = {};
 
-    private final ByteQueue arrived = new ByteQueue();
-    private final NavigableMap<Long, Segment> early = new TreeMap<>();
+    private final ByteQueue readableBytes = new ByteQueue();
+    private final NavigableMap<Long, Segment> outOfOrderSegments = new TreeMap<>();
     private final SocketOptionValues options;
-    private final boolean grows;
-    private int size;
+    private final boolean isAutoTuned;
+    private int bufferSize;
     private int readSinceGrowth;
-    private long next = NOWHERE;
-    private long offered;
-    private long end = NOWHERE;
+    private long nextSequence = NO_SEQUENCE;
+    private long advertisedWindowEnd;
+    private long finSequence = NO_SEQUENCE;
 
     /// The number of unread bytes before the latest urgent byte; negative if none is unread.
     private int urgentMark = -1;
 
     TcpReceiver(SocketOptionValues options) {
         this.options = options;
-        this.grows = !options.has(SocketOption.SO_RCVBUF);
-        this.size = grows ? INITIAL : options.get(SocketOption.SO_RCVBUF);
+        this.isAutoTuned = !options.isEnabled(SocketOption.SO_RCVBUF);
+        this.bufferSize = isAutoTuned ? INITIAL_BUFFER_SIZE : options.get(SocketOption.SO_RCVBUF);
     }
 
     /// Sets the first sequence number of the peer's data.
     void begin(long first) {
-        next = first;
-        offered = first;
+        nextSequence = first;
+        advertisedWindowEnd = first;
     }
 
     /// The next expected sequence number.
-    long next() {
-        return next;
+    long nextSequence() {
+        return nextSequence;
     }
 
     /// How many bytes the program can read.
     int available() {
-        return urgentMark > 0 && !options.has(SocketOption.SO_OOBINLINE)
+        return urgentMark > 0 && !options.isEnabled(SocketOption.SO_OOBINLINE)
                 ? urgentMark
-                : arrived.size();
+                : readableBytes.size();
     }
 
     /// Whether the peer's FIN has been received in order.
-    boolean hasEnded() {
-        return end != NOWHERE && next > end;
+    boolean hasReceivedFin() {
+        return finSequence != NO_SEQUENCE && nextSequence > finSequence;
     }
 
     /// Whether any segments have arrived out of order.
     boolean hasGap() {
-        return !early.isEmpty();
+        return !outOfOrderSegments.isEmpty();
     }
 
     /// The SACK blocks, as pairs of start and end.
-    long[] beyond() {
-        return early.isEmpty()
-                ? NOTHING
-                : early.values().stream()
+    long[] sackBlocks() {
+        return outOfOrderSegments.isEmpty()
+                ? NO_SACK_BLOCKS
+                : outOfOrderSegments.values().stream()
                         .flatMapToLong(part -> LongStream.of(part.sequence(), part.end()))
                         .toArray();
     }
 
     /// Accepts a segment, and returns whether it advanced the expected sequence number.
-    boolean take(Segment segment) {
-        if (segment.end() <= next) {
+    boolean receive(Segment segment) {
+        if (segment.end() <= nextSequence) {
             return false;
         }
-        if (segment.sequence() > next) {
-            early.putIfAbsent(segment.sequence(), segment);
+        if (segment.sequence() > nextSequence) {
+            outOfOrderSegments.putIfAbsent(segment.sequence(), segment);
             return false;
         }
         append(segment);
-        while (!early.isEmpty() && early.firstKey() <= next) {
-            var waited = early.pollFirstEntry().getValue();
-            if (waited.end() > next) {
+        while (!outOfOrderSegments.isEmpty() && outOfOrderSegments.firstKey() <= nextSequence) {
+            var waited = outOfOrderSegments.pollFirstEntry().getValue();
+            if (waited.end() > nextSequence) {
                 append(waited);
             }
         }
@@ -98,55 +98,62 @@ final class TcpReceiver {
 
     private void append(Segment segment) {
         Invariants.check(
-                segment.sequence() <= next && next < segment.end(),
+                segment.sequence() <= nextSequence && nextSequence < segment.end(),
                 "TCP delivers bytes in order, once and without gaps");
-        int known = (int) (next - segment.sequence());
+        int known = (int) (nextSequence - segment.sequence());
         var bytes = segment.bytes();
-        arrived.add(known == 0 ? bytes : java.util.Arrays.copyOfRange(bytes, known, bytes.length));
+        readableBytes.add(
+                known == 0 ? bytes : java.util.Arrays.copyOfRange(bytes, known, bytes.length));
         if (segment.flag() == Flag.FIN) {
-            end = segment.end() - 1;
+            finSequence = segment.end() - 1;
         }
         if (segment.flag() == Flag.URG) {
-            urgentMark = arrived.size() - 1; // As on Linux, an earlier one becomes ordinary data.
+            urgentMark =
+                    readableBytes.size() - 1; // As on Linux, an earlier one becomes ordinary data.
             passUrgentMark();
         }
-        next = segment.end();
+        nextSequence = segment.end();
     }
 
     /// Discards the urgent byte when it is next, unless the program wants it inline.
     private void passUrgentMark() {
         if (urgentMark == 0) {
             urgentMark = -1;
-            if (!options.has(SocketOption.SO_OOBINLINE)) {
-                arrived.take(1);
+            if (!options.isEnabled(SocketOption.SO_OOBINLINE)) {
+                readableBytes.take(1);
             }
         }
     }
 
     int read(byte[] to, int offset, int length) {
-        int read = arrived.read(to, offset, urgentMark > 0 ? Math.min(length, urgentMark) : length);
+        int read =
+                readableBytes.read(
+                        to, offset, urgentMark > 0 ? Math.min(length, urgentMark) : length);
         if (urgentMark > 0) {
             urgentMark -= read;
             passUrgentMark();
         }
         readSinceGrowth += read;
-        if (grows && readSinceGrowth >= size && size < MOST) {
-            size = Math.min(2 * size, MOST);
+        if (isAutoTuned && readSinceGrowth >= bufferSize && bufferSize < MAX_BUFFER_SIZE) {
+            bufferSize = Math.min(2 * bufferSize, MAX_BUFFER_SIZE);
             readSinceGrowth = 0;
         }
         return read;
     }
 
     /// Returns the window to advertise now. Its right edge never moves back.
-    long offer() {
-        offered = Math.max(offered, next + Math.max(0, size - arrived.size()));
-        return offered - next;
+    long advertiseWindow() {
+        advertisedWindowEnd =
+                Math.max(
+                        advertisedWindowEnd,
+                        nextSequence + Math.max(0, bufferSize - readableBytes.size()));
+        return advertisedWindowEnd - nextSequence;
     }
 
     /// Whether a window update is due, because the free space is twice the advertised window.
-    boolean hasNews() {
-        long known = offered - next;
-        long free = size - arrived.size();
-        return free > 0 && 2 * known <= size && free >= 2 * known;
+    boolean isWindowUpdateDue() {
+        long known = advertisedWindowEnd - nextSequence;
+        long free = bufferSize - readableBytes.size();
+        return free > 0 && 2 * known <= bufferSize && free >= 2 * known;
     }
 }

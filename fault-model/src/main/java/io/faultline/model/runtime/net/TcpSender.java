@@ -13,38 +13,38 @@ import java.util.ArrayDeque;
 final class TcpSender {
 
     /// How long a segment is retransmitted: Linux's `tcp_retries2`, 924.6 s.
-    static final long PATIENCE = 924_600_000_000L;
+    static final long RETRANSMISSION_LIMIT_NANOS = 924_600_000_000L;
 
     /// The same limit after the program has closed the socket: `tcp_orphan_retries`.
-    static final long PATIENCE_OF_ORPHANS = 102_200_000_000L;
+    static final long ORPHAN_RETRANSMISSION_LIMIT_NANOS = 102_200_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private final TcpConnection connection;
-    private final int largest;
+    private final int maxSegmentSize;
     private final ByteQueue unsent = new ByteQueue();
-    private final ArrayDeque<Flight> flights = new ArrayDeque<>();
+    private final ArrayDeque<Flight> unacknowledgedSegments = new ArrayDeque<>();
     private final RetransmissionTimeout timeout = new RetransmissionTimeout();
     private final CongestionWindow congestion;
 
-    private long acknowledged;
-    private long next;
+    private long firstUnacknowledged;
+    private long nextSequence;
     private long windowEnd;
-    private long smallEnd;
+    private long lastSmallSegmentEnd;
     private long urgentEnd = NEVER;
     private long inFlight;
-    private long sent;
-    private long lastArrived;
-    private long shortest = NEVER;
-    private int lost;
+    private long transmissionCount;
+    private long lastDeliveredTransmission;
+    private long minRtt = NEVER;
+    private int lostSegmentCount;
     private long silentSince = NEVER;
 
     /// When the peer last acknowledged something new, or the wait for that began.
     private long stalledSince = NEVER;
 
-    private long due = NEVER;
-    private boolean ends;
-    private boolean ended;
+    private long retransmitAt = NEVER;
+    private boolean isFinQueued;
+    private boolean isFinSent;
 
     /// A segment that is not yet cumulatively acknowledged. Its number is its position among all
     /// transmissions, including retransmissions.
@@ -54,8 +54,8 @@ final class TcpSender {
         private final Flag flag;
         private final byte[] bytes;
         private long sentAt;
-        private long number;
-        private boolean isRepeated;
+        private long transmissionNumber;
+        private boolean isRetransmitted;
         private boolean isLost;
         private boolean hasArrived;
 
@@ -72,34 +72,34 @@ final class TcpSender {
     }
 
     /// @param first the initial sequence number
-    /// @param largest the maximum number of bytes in a segment
-    TcpSender(TcpConnection connection, long first, int largest) {
+    /// @param maxSegmentSize the maximum number of bytes in a segment
+    TcpSender(TcpConnection connection, long first, int maxSegmentSize) {
         this.connection = connection;
-        this.acknowledged = first;
-        this.next = first;
+        this.firstUnacknowledged = first;
+        this.nextSequence = first;
         this.windowEnd = first + 1;
-        this.smallEnd = first;
-        this.largest = largest;
-        this.congestion = new CongestionWindow(largest);
+        this.lastSmallSegmentEnd = first;
+        this.maxSegmentSize = maxSegmentSize;
+        this.congestion = new CongestionWindow(maxSegmentSize);
     }
 
     /// The next sequence number to send.
-    long next() {
-        return next;
+    long nextSequence() {
+        return nextSequence;
     }
 
     /// The first byte that has not been acknowledged.
-    long acknowledged() {
-        return acknowledged;
+    long firstUnacknowledged() {
+        return firstUnacknowledged;
     }
 
     /// The number of bytes that are unsent or unacknowledged.
-    long held() {
-        return unsent.size() + next - acknowledged;
+    long bufferedBytes() {
+        return unsent.size() + nextSequence - firstUnacknowledged;
     }
 
     /// The auto-tuned size of the send buffer.
-    long room() {
+    long autoTunedBufferSize() {
         return 2 * congestion.bytes();
     }
 
@@ -109,24 +109,24 @@ final class TcpSender {
                 timeout.backoffs(),
                 timeout.nanos(),
                 timeout.roundTrip(),
-                largest,
+                maxSegmentSize,
                 congestion.bytes(),
-                held(),
+                bufferedBytes(),
                 unsent.size(),
-                flights.size());
+                unacknowledgedSegments.size());
     }
 
-    boolean hasEnded() {
-        return ends;
+    boolean isOutputShutdown() {
+        return isFinQueued;
     }
 
     /// Whether the peer has acknowledged everything, including the FIN.
-    boolean isDone() {
-        return ended && acknowledged == next;
+    boolean isFinAcknowledged() {
+        return isFinSent && firstUnacknowledged == nextSequence;
     }
 
     void open() {
-        depart(Flag.SYN, new byte[0]);
+        sendSegment(Flag.SYN, new byte[0]);
     }
 
     void add(byte[] bytes) {
@@ -137,146 +137,156 @@ final class TcpSender {
     /// Adds an urgent byte. There is one urgent pointer, so an earlier urgent byte that has not
     /// been sent becomes ordinary data.
     void addUrgent(byte value) {
-        urgentEnd = next + unsent.size() + 1;
+        urgentEnd = nextSequence + unsent.size() + 1;
         add(new byte[] {value});
     }
 
     /// Sends a FIN after the remaining data.
-    void end() {
-        ends = true;
+    void shutdownOutput() {
+        isFinQueued = true;
         transmit();
     }
 
     /// Sends as much as the windows allow.
     void transmit() {
-        if (lost > 0 && !repeatLost()) {
+        if (lostSegmentCount > 0 && !retransmitLost()) {
             return;
         }
         while (unsent.size() > 0) {
-            int size = (int) Math.min(Math.min(unsent.size(), largest), urgentEnd - next);
-            long free = Math.min(windowEnd - next, congestion.bytes() - inFlight);
+            int size =
+                    (int)
+                            Math.min(
+                                    Math.min(unsent.size(), maxSegmentSize),
+                                    urgentEnd - nextSequence);
+            long free = Math.min(windowEnd - nextSequence, congestion.bytes() - inFlight);
             if (free < size) {
-                if (free <= 0 || !flights.isEmpty()) {
+                if (free <= 0 || !unacknowledgedSegments.isEmpty()) {
                     break;
                 }
                 size = (int) free;
             }
-            boolean mayWait = urgentEnd == NEVER && !connection.sendsAtOnce();
-            if (size < largest && smallEnd > acknowledged && mayWait) {
+            boolean mayWait = urgentEnd == NEVER && !connection.bypassesNagle();
+            if (size < maxSegmentSize && lastSmallSegmentEnd > firstUnacknowledged && mayWait) {
                 break; // Nagle's algorithm (RFC 896): one small segment at a time.
             }
-            departData(size);
-            if (size < largest) {
-                smallEnd = next;
+            sendData(size);
+            if (size < maxSegmentSize) {
+                lastSmallSegmentEnd = nextSequence;
             }
         }
-        if (ends && !ended && unsent.size() == 0) {
-            ended = true;
-            depart(Flag.FIN, new byte[0]);
+        if (isFinQueued && !isFinSent && unsent.size() == 0) {
+            isFinSent = true;
+            sendSegment(Flag.FIN, new byte[0]);
         }
-        if (unsent.size() > 0 && flights.isEmpty() && due == NEVER) {
-            expectAnswer(); // The window is closed.
+        if (unsent.size() > 0 && unacknowledgedSegments.isEmpty() && retransmitAt == NEVER) {
+            startRetransmissionTimer(); // The window is closed.
         }
     }
 
     /// Retransmits lost segments, and returns whether all of them fitted into the window.
-    private boolean repeatLost() {
-        for (var flight : flights) {
+    private boolean retransmitLost() {
+        for (var flight : unacknowledgedSegments) {
             if (flight.isLost) {
                 if (inFlight > 0 && inFlight + flight.size() > congestion.bytes()) {
                     return false;
                 }
-                repeat(flight);
+                retransmit(flight);
             }
         }
         return true;
     }
 
-    private void departData(int size) {
-        boolean isUrgent = next + size == urgentEnd;
+    private void sendData(int size) {
+        boolean isUrgent = nextSequence + size == urgentEnd;
         if (isUrgent) {
             urgentEnd = NEVER;
         }
-        depart(isUrgent ? Flag.URG : Flag.NONE, unsent.take(size));
+        sendSegment(isUrgent ? Flag.URG : Flag.NONE, unsent.take(size));
     }
 
-    private void depart(Flag flag, byte[] bytes) {
+    private void sendSegment(Flag flag, byte[] bytes) {
         int control = flag == Flag.SYN || flag == Flag.FIN ? 1 : 0;
-        var flight = new Flight(next, next + bytes.length + control, flag, bytes);
-        next = flight.to;
+        var flight = new Flight(nextSequence, nextSequence + bytes.length + control, flag, bytes);
+        nextSequence = flight.to;
         inFlight += flight.size();
         flight.sentAt = Kronos.currentTime();
-        flight.number = ++sent;
-        flights.add(flight);
+        flight.transmissionNumber = ++transmissionCount;
+        unacknowledgedSegments.add(flight);
         connection.send(flight.from, flag, bytes);
-        if (due == NEVER) {
-            expectAnswer();
+        if (retransmitAt == NEVER) {
+            startRetransmissionTimer();
         }
     }
 
-    private void repeat(Flight flight) {
+    private void retransmit(Flight flight) {
         if (flight.isLost) {
             flight.isLost = false;
-            lost--;
+            lostSegmentCount--;
             inFlight += flight.size();
         }
-        flight.isRepeated = true;
+        flight.isRetransmitted = true;
         flight.sentAt = Kronos.currentTime();
-        flight.number = ++sent;
+        flight.transmissionNumber = ++transmissionCount;
         connection.send(flight.from, flight.flag, flight.bytes);
     }
 
     /// Starts the retransmission timer.
-    private void expectAnswer() {
+    private void startRetransmissionTimer() {
         long now = Kronos.currentTime();
         stalledSince = Math.min(stalledSince, now);
-        due =
+        retransmitAt =
                 now
                         + Math.min(
                                 timeout.nanos(),
                                 Math.max(1, connection.userTimeout() - (now - stalledSince)));
-        connection.wakeAt(due);
+        connection.scheduleTimer(retransmitAt);
     }
 
     /// Processes an acknowledgement: its cumulative sequence number, SACK blocks and window.
     ///
     /// @param beyond the SACK blocks, as pairs of start and end
-    void hear(long until, long[] beyond, long window) {
-        if (until > acknowledged || until + window > windowEnd) {
-            timeout.answered();
+    void onAck(long until, long[] beyond, long window) {
+        if (until > firstUnacknowledged || until + window > windowEnd) {
+            timeout.resetBackoff();
         }
         windowEnd = Math.max(windowEnd, until + window);
         silentSince = NEVER;
-        if (until > acknowledged) {
-            long count = until - acknowledged;
-            acknowledged = until;
-            while (!flights.isEmpty() && flights.getFirst().to <= until) {
-                arrive(flights.removeFirst());
+        if (until > firstUnacknowledged) {
+            long count = until - firstUnacknowledged;
+            firstUnacknowledged = until;
+            while (!unacknowledgedSegments.isEmpty()
+                    && unacknowledgedSegments.getFirst().to <= until) {
+                markDelivered(unacknowledgedSegments.removeFirst());
             }
-            congestion.arrived(until, count);
+            congestion.onAck(until, count);
             stalledSince = NEVER;
-            expectAnswer();
+            startRetransmissionTimer();
         }
         if (beyond.length > 0) {
-            arrive(beyond);
+            markDelivered(beyond);
         }
-        if (flights.isEmpty()) {
-            due = NEVER;
+        if (unacknowledgedSegments.isEmpty()) {
+            retransmitAt = NEVER;
             stalledSince = unsent.size() == 0 ? NEVER : stalledSince;
         }
-        Invariants.check(acknowledged <= next, "TCP never has more acknowledged than sent");
+        Invariants.check(
+                firstUnacknowledged <= nextSequence, "TCP never has more acknowledged than sent");
         Invariants.check(
                 inFlight >= 0
-                        && inFlight <= next - (flights.isEmpty() ? next : flights.getFirst().from)
-                        && lost >= 0
-                        && lost <= flights.size(),
+                        && inFlight
+                                <= nextSequence
+                                        - (unacknowledgedSegments.isEmpty()
+                                                ? nextSequence
+                                                : unacknowledgedSegments.getFirst().from)
+                        && lostSegmentCount >= 0
+                        && lostSegmentCount <= unacknowledgedSegments.size(),
                 "the bytes in flight and the lost segments are among the unacknowledged ones");
         transmit();
     }
 
-    private void arrive(long[] beyond) {
+    private void markDelivered(long[] beyond) {
         int part = 0;
-        for (var flight : flights) {
+        for (var flight : unacknowledgedSegments) {
             while (part < beyond.length && beyond[part + 1] < flight.to) {
                 part += 2;
             }
@@ -284,77 +294,83 @@ final class TcpSender {
                 break;
             }
             if (beyond[part] <= flight.from) {
-                arrive(flight);
+                markDelivered(flight);
             }
         }
-        for (var flight : flights) {
-            if (flight.number < lastArrived && !flight.hasArrived && !flight.isLost) {
-                congestion.lost(flight.from, inFlight, next);
-                lose(flight);
+        for (var flight : unacknowledgedSegments) {
+            if (flight.transmissionNumber < lastDeliveredTransmission
+                    && !flight.hasArrived
+                    && !flight.isLost) {
+                congestion.onLoss(flight.from, inFlight, nextSequence);
+                markLost(flight);
             }
         }
     }
 
     /// Marks a segment as delivered. The network keeps segments in order, so any that was sent
     /// earlier and has not arrived is lost (RACK, RFC 8985).
-    private void arrive(Flight flight) {
+    private void markDelivered(Flight flight) {
         if (flight.hasArrived) {
             return;
         }
         flight.hasArrived = true;
         if (flight.isLost) {
             flight.isLost = false;
-            lost--;
+            lostSegmentCount--;
         } else {
             inFlight -= flight.size();
         }
         long roundTrip = Kronos.currentTime() - flight.sentAt;
-        if (!flight.isRepeated) {
-            timeout.measured(roundTrip);
-            shortest = Math.min(shortest, roundTrip);
+        if (!flight.isRetransmitted) {
+            timeout.addSample(roundTrip);
+            minRtt = Math.min(minRtt, roundTrip);
         }
-        if (roundTrip >= shortest) {
-            lastArrived = Math.max(lastArrived, flight.number);
+        if (roundTrip >= minRtt) {
+            lastDeliveredTransmission =
+                    Math.max(lastDeliveredTransmission, flight.transmissionNumber);
         }
     }
 
-    private void lose(Flight flight) {
+    private void markLost(Flight flight) {
         flight.isLost = true;
-        lost++;
+        lostSegmentCount++;
         inFlight -= flight.size();
     }
 
     /// When the retransmission timer expires.
-    long due() {
-        return due;
+    long retransmitAt() {
+        return retransmitAt;
     }
 
     /// Handles a retransmission timeout.
     ///
     /// @param patience how long to keep trying without a response
     /// @return false if the connection has timed out
-    boolean expire(long patience) {
+    boolean onRetransmissionTimeout(long patience) {
         long now = Kronos.currentTime();
         if (silentSince == NEVER) {
-            silentSince = flights.isEmpty() ? now : flights.getFirst().sentAt;
+            silentSince =
+                    unacknowledgedSegments.isEmpty()
+                            ? now
+                            : unacknowledgedSegments.getFirst().sentAt;
         }
         if (now - silentSince >= patience || now - stalledSince >= connection.userTimeout()) {
-            due = NEVER;
+            retransmitAt = NEVER;
             return false;
         }
-        timeout.expired();
-        if (flights.isEmpty()) {
+        timeout.backOff();
+        if (unacknowledgedSegments.isEmpty()) {
             connection.probe();
         } else {
-            congestion.timedOut(inFlight, next);
-            for (var flight : flights) {
+            congestion.onTimeout(inFlight, nextSequence);
+            for (var flight : unacknowledgedSegments) {
                 if (!flight.isLost && !flight.hasArrived) {
-                    lose(flight);
+                    markLost(flight);
                 }
             }
-            repeat(flights.getFirst());
+            retransmit(unacknowledgedSegments.getFirst());
         }
-        expectAnswer();
+        startRetransmissionTimer();
         return true;
     }
 }

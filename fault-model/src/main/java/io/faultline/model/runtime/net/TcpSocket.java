@@ -29,10 +29,10 @@ import java.util.function.IntPredicate;
 final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Holder {
 
     private final NetworkStack stack;
-    private Address local = new Address(Address.ANY, 0);
+    private Address localAddress = new Address(Address.ANY, 0);
 
     /// The address from `bind`, to which it returns after a failed `connect`.
-    private Address bound = local;
+    private Address boundAddress = localAddress;
 
     /// Whether `connect` has not yet reported the outcome of the handshake.
     private boolean isConnectPending;
@@ -46,8 +46,8 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     /// Present if it was accepted by a program.
     private Optional<RequestReader> requests = Optional.empty();
 
-    private boolean hasEnded;
-    private boolean readsNoMore;
+    private boolean isOutputShutdown;
+    private boolean isInputShutdown;
     private boolean isClosed;
 
     TcpSocket(NetworkStack stack) {
@@ -60,39 +60,40 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         super(connection.options());
         this.stack = stack;
         requests = stack.requestReader();
-        join(connection);
+        attach(connection);
     }
 
-    private void join(TcpConnection connection) {
+    private void attach(TcpConnection connection) {
         this.connection = connection;
-        this.local = connection.local();
-        connection.tell(this::changed);
+        this.localAddress = connection.localAddress();
+        connection.setChangeCallback(this::changed);
     }
 
     @Override
     public int bind(int host, int port) {
-        if (local.port() != 0) {
+        if (localAddress.port() != 0) {
             return -EINVAL;
         }
-        if (!stack.has(host)) {
+        if (!stack.isLocalAddress(host)) {
             return -EADDRNOTAVAIL;
         }
-        local = new Address(host, port);
+        localAddress = new Address(host, port);
         IntPredicate isForwarded = number -> stack.isForwarded(new Address(host, number));
         int chosen =
                 port == 0
                         ? stack.tcpPorts()
-                                .choose(isForwarded.negate().and(stack.tcpPorts()::isUnused))
+                                .allocateEphemeral(
+                                        isForwarded.negate().and(stack.tcpPorts()::isUnused))
                         : port;
         if (chosen == PortTable.NONE
                 || isForwarded.test(chosen)
                 || !stack.tcpPorts().isFree(chosen, this)) {
-            local = new Address(Address.ANY, 0);
+            localAddress = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }
-        local = new Address(host, chosen);
-        bound = local;
-        stack.tcpPorts().take(chosen, this);
+        localAddress = new Address(host, chosen);
+        boundAddress = localAddress;
+        stack.tcpPorts().bind(chosen, this);
         return 0;
     }
 
@@ -101,21 +102,21 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         if (connection != null) {
             return -EINVAL;
         }
-        if (local.port() == 0) {
-            int bound = bind(local.host(), 0);
+        if (localAddress.port() == 0) {
+            int bound = bind(localAddress.host(), 0);
             if (bound < 0) {
                 return bound;
             }
         }
         if (listener == null) {
-            if (!stack.tcpPorts().isFree(local.port(), this)) {
+            if (!stack.tcpPorts().isFree(localAddress.port(), this)) {
                 return -EADDRINUSE;
             }
-            stack.tcpPorts().release(local.port(), this);
-            listener = new AcceptQueue(local, options(), this::changed);
+            stack.tcpPorts().release(localAddress.port(), this);
+            listener = new AcceptQueue(localAddress, options(), this::changed);
             stack.add(listener);
         }
-        listener.limit(backlog);
+        listener.setBacklog(backlog);
         return 0;
     }
 
@@ -128,7 +129,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     @Override
     public int connect(int host, int port) {
         if (connection != null) {
-            return connectAgain();
+            return finishConnect();
         }
         if (listener != null) {
             return -EISCONN;
@@ -137,15 +138,18 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return -ENETUNREACH;
         }
         var wanted = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
-        int from = local.host() == Address.ANY ? stack.sourceFor(wanted.host()) : local.host();
+        int from =
+                localAddress.host() == Address.ANY
+                        ? stack.sourceFor(wanted.host())
+                        : localAddress.host();
         if (Address.isLoopback(from) != Address.isLoopback(wanted.host())) {
             return -EINVAL;
         }
         var remote = stack.destination(wanted);
         forwardedPort = stack.isForwarded(wanted) ? wanted : null;
-        int source = local.port();
+        int source = localAddress.port();
         if (source == 0) {
-            source = stack.tcpPorts().choose(free -> stack.mayConnect(free, remote));
+            source = stack.tcpPorts().allocateEphemeral(free -> stack.mayConnect(free, remote));
             if (source == PortTable.NONE) {
                 return -EADDRNOTAVAIL;
             }
@@ -155,10 +159,10 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             stack.tcpPorts().release(source, this);
         }
         int sender = forwardedPort == null ? from : stack.address();
-        join(new TcpConnection(stack, new Address(sender, source), remote, options()));
-        local = new Address(from, source);
+        attach(new TcpConnection(stack, new Address(sender, source), remote, options()));
+        localAddress = new Address(from, source);
         stack.add(connection);
-        stack.tried(remote, true);
+        stack.recordAttempt(remote, true);
         connection.connect();
         isConnectPending = true;
         return -EINPROGRESS;
@@ -166,27 +170,27 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     /// The first call after the handshake reports its outcome. After a failure, the socket can
     /// connect again (`__inet_stream_connect`).
-    private int connectAgain() {
+    private int finishConnect() {
         if (connection.isConnecting() || !isConnectPending) {
             return connection.isConnecting() ? -EALREADY : -EISCONN;
         }
         isConnectPending = false;
-        if (!connection.isOver()) {
+        if (!connection.isClosed()) {
             return 0;
         }
         int error = connection.takeError();
-        connection.tell(() -> {});
+        connection.setChangeCallback(() -> {});
         connection = null;
-        hasEnded = false;
-        readsNoMore = false;
+        isOutputShutdown = false;
+        isInputShutdown = false;
         returnToBoundPort();
         return error == 0 ? -ECONNABORTED : -error;
     }
 
     private void returnToBoundPort() {
-        local = bound;
-        if (local.port() != 0) {
-            stack.tcpPorts().take(local.port(), this);
+        localAddress = boundAddress;
+        if (localAddress.port() != 0) {
+            stack.tcpPorts().bind(localAddress.port(), this);
         }
     }
 
@@ -204,7 +208,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     }
 
     @Override
-    public int connected() {
+    public int connectResult() {
         if (connection == null) {
             return -ENOTCONN;
         }
@@ -225,12 +229,12 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             }
             return count;
         }
-        int error = connection.hasEnded() ? 0 : connection.takeError();
-        return error != 0 ? -error : endsReading() ? 0 : -EAGAIN;
+        int error = connection.hasReceivedFin() ? 0 : connection.takeError();
+        return error != 0 ? -error : isReadSideClosed() ? 0 : -EAGAIN;
     }
 
-    private boolean endsReading() {
-        return readsNoMore || connection.hasEnded() || connection.isOver();
+    private boolean isReadSideClosed() {
+        return isInputShutdown || connection.hasReceivedFin() || connection.isClosed();
     }
 
     @Override
@@ -246,7 +250,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         }
         int written = connection.write(from, offset, length);
         if (written > 0 && requests.isPresent()) {
-            requests.get().wrote(from[offset]);
+            requests.get().onWrite(from[offset]);
         }
         return written == 0 && length > 0 ? -EAGAIN : written;
     }
@@ -266,7 +270,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return connection == null ? EPIPE : EAGAIN;
         }
         int error = connection.takeError();
-        return error == 0 && (hasEnded || connection.isOver()) ? EPIPE : error;
+        return error == 0 && (isOutputShutdown || connection.isClosed()) ? EPIPE : error;
     }
 
     @Override
@@ -283,24 +287,24 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         if (connection == null || connection.isConnecting()) {
             return -ENOTCONN;
         }
-        readsNoMore |= reading;
+        isInputShutdown |= reading;
         if (writing) {
-            hasEnded = true;
-            connection.end();
+            isOutputShutdown = true;
+            connection.shutdownOutput();
         }
         changed();
         return 0;
     }
 
     @Override
-    public int ready() {
-        if (isClosed && linger() > 0) {
+    public int readyEvents() {
+        if (isClosed && lingerNanos() > 0) {
             return 0;
         }
-        return isClosed ? IN | OUT | HANGUP : readyWhileOpen();
+        return isClosed ? IN | OUT | HANGUP : readyEventsWhileOpen();
     }
 
-    private int readyWhileOpen() {
+    private int readyEventsWhileOpen() {
         if (listener != null) {
             return listener.isEmpty() ? 0 : IN;
         }
@@ -313,10 +317,10 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         if (connection.isConnecting()) {
             return 0;
         }
-        boolean ends = endsReading();
-        boolean ended = hasEnded || connection.isOver();
+        boolean ends = isReadSideClosed();
+        boolean ended = isOutputShutdown || connection.isClosed();
         return (ends || connection.available() > 0 ? IN : 0)
-                | (ended || connection.hasRoom() ? OUT : 0)
+                | (ended || connection.isWritable() ? OUT : 0)
                 | (ends ? PEER_CLOSED : 0)
                 | (ends && ended ? HANGUP : 0);
     }
@@ -325,7 +329,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     public int option(int level, int option) {
         if (connection != null
                 && SocketOption.TCP_QUICKACK.number() == SocketOption.key(level, option)) {
-            return connection.acknowledgesAtOnce() ? 1 : 0;
+            return connection.isQuickAck() ? 1 : 0;
         }
         return super.option(level, option);
     }
@@ -335,7 +339,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         int result = super.setOption(level, option, value);
         if (connection != null) {
             if (SocketOption.TCP_QUICKACK.number() == SocketOption.key(level, option)) {
-                connection.acknowledgeAtOnce(value != 0);
+                connection.setQuickAck(value != 0);
             }
             connection.optionsChanged();
         }
@@ -343,12 +347,12 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     }
 
     @Override
-    public Address local() {
-        return local;
+    public Address localAddress() {
+        return localAddress;
     }
 
     @Override
-    public Address remote() {
+    public Address remoteAddress() {
         return connection == null
                 ? null
                 : Objects.requireNonNullElse(forwardedPort, connection.remote());
@@ -364,16 +368,16 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             stack.remove(listener);
         } else if (connection != null) {
             connection.close(options().get(SocketOption.SO_LINGER) == 0);
-            if (linger() > 0) {
-                connection.tell(this::changed);
+            if (lingerNanos() > 0) {
+                connection.setChangeCallback(this::changed);
             }
-        } else if (local.port() != 0) {
-            stack.tcpPorts().release(local.port(), this);
+        } else if (localAddress.port() != 0) {
+            stack.tcpPorts().release(localAddress.port(), this);
         }
     }
 
     @Override
-    public long linger() {
+    public long lingerNanos() {
         return connection == null || connection.isFlushed()
                 ? 0
                 : TimeUnit.SECONDS.toNanos(Math.max(0, options().get(SocketOption.SO_LINGER)));

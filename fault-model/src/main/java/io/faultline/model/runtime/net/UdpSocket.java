@@ -24,16 +24,16 @@ import java.util.Set;
 final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Holder {
 
     /// The maximum UDP payload over IPv4.
-    private static final int LARGEST = 65_507;
+    private static final int MAX_PAYLOAD = 65_507;
 
     /// The size of the receive buffer, Linux's `rmem_default`. Each datagram takes its payload plus
     /// a fixed overhead.
-    private static final int ROOM = 212_992;
+    private static final int RECEIVE_BUFFER_SIZE = 212_992;
 
-    private static final int HEAD = 512;
+    private static final int DATAGRAM_OVERHEAD = 512;
 
     /// The payload that fits into one Ethernet frame.
-    private static final int LARGEST_UNFRAGMENTED = 1472;
+    private static final int MAX_UNFRAGMENTED_PAYLOAD = 1472;
 
     /// The first and the last value of `IP_MTU_DISCOVER` that forbids fragments.
     private static final int IP_PMTUDISC_DO = 2;
@@ -41,13 +41,14 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
     private static final int IP_PMTUDISC_INTERFACE = 4;
 
     private final NetworkStack stack;
-    private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
-    private final Set<Integer> groups = new HashSet<>(); // asked for members, never iterated
-    private Address local = new Address(Address.ANY, 0);
+    private final ArrayDeque<Datagram> receiveQueue = new ArrayDeque<>();
+    private final Set<Integer> multicastGroups =
+            new HashSet<>(); // asked for members, never iterated
+    private Address localAddress = new Address(Address.ANY, 0);
     private int boundHost = Address.ANY;
-    private Address remote;
-    private Address sender;
-    private int used;
+    private Address remoteAddress;
+    private Address lastSender;
+    private int usedBufferBytes;
     private int error;
     private boolean isClosed;
 
@@ -58,20 +59,20 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     @Override
     public int bind(int host, int port) {
-        if (local.port() != 0) {
+        if (localAddress.port() != 0) {
             return -EINVAL;
         }
-        if (!stack.has(host) && !Address.isMulticast(host)) {
+        if (!stack.isLocalAddress(host) && !Address.isMulticast(host)) {
             return -EADDRNOTAVAIL;
         }
         var ports = stack.udpPorts();
-        local = new Address(host, port);
-        int chosen = port == 0 ? ports.choose(ports::isUnused) : port;
+        localAddress = new Address(host, port);
+        int chosen = port == 0 ? ports.allocateEphemeral(ports::isUnused) : port;
         if (chosen == PortTable.NONE || !ports.isFree(chosen, this)) {
-            local = new Address(Address.ANY, 0);
+            localAddress = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }
-        local = new Address(host, chosen);
+        localAddress = new Address(host, chosen);
         boundHost = host;
         stack.add(this);
         return 0;
@@ -87,10 +88,10 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         if (bound < 0) {
             return bound;
         }
-        remote = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
-        if (local.host() == Address.ANY) {
+        remoteAddress = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
+        if (localAddress.host() == Address.ANY) {
             stack.remove(this);
-            local = new Address(stack.sourceFor(remote.host()), local.port());
+            localAddress = new Address(stack.sourceFor(remoteAddress.host()), localAddress.port());
             stack.add(this);
         }
         return 0;
@@ -98,17 +99,17 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     @Override
     public void disconnect() {
-        remote = null;
-        local = new Address(boundHost, local.port());
+        remoteAddress = null;
+        localAddress = new Address(boundHost, localAddress.port());
     }
 
     private int bindIfNeeded() {
-        return local.port() == 0 ? bind(local.host(), 0) : 0;
+        return localAddress.port() == 0 ? bind(localAddress.host(), 0) : 0;
     }
 
     @Override
     public int write(byte[] from, int offset, int length) {
-        return remote == null ? -EDESTADDRREQ : send(from, offset, length, remote);
+        return remoteAddress == null ? -EDESTADDRREQ : send(from, offset, length, remoteAddress);
     }
 
     @Override
@@ -120,12 +121,12 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         boolean mustFit =
                 discovery >= IP_PMTUDISC_DO
                         && discovery <= IP_PMTUDISC_INTERFACE
-                        && !stack.has(to.host());
-        if (length > (mustFit ? LARGEST_UNFRAGMENTED : LARGEST)) {
+                        && !stack.isLocalAddress(to.host());
+        if (length > (mustFit ? MAX_UNFRAGMENTED_PAYLOAD : MAX_PAYLOAD)) {
             return -EMSGSIZE;
         }
         if (to.host() == Address.BROADCAST) {
-            return options().has(SocketOption.SO_BROADCAST) ? -ENETUNREACH : -EACCES;
+            return options().isEnabled(SocketOption.SO_BROADCAST) ? -ENETUNREACH : -EACCES;
         }
         int bound = bindIfNeeded();
         if (bound < 0) {
@@ -134,15 +135,16 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         var bytes = new byte[length];
         System.arraycopy(from, offset, bytes, 0, length);
         int host = to.host() == Address.ANY ? Address.LOOPBACK : to.host();
-        boolean isChosen = local.host() != Address.ANY && !Address.isMulticast(local.host());
-        int source = isChosen ? local.host() : stack.sourceFor(host);
-        var datagram = new Datagram(source, local.port(), host, to.port(), bytes);
+        boolean isChosen =
+                localAddress.host() != Address.ANY && !Address.isMulticast(localAddress.host());
+        int source = isChosen ? localAddress.host() : stack.sourceFor(host);
+        var datagram = new Datagram(source, localAddress.port(), host, to.port(), bytes);
         if (Address.isMulticast(host)) {
-            stack.sendToAll(datagram, options());
+            stack.sendMulticast(datagram, options());
         } else if (NameServer.receives(datagram)) {
-            stack.query(datagram);
+            stack.sendDnsQuery(datagram);
         } else {
-            stack.tried(new Address(host, to.port()), false);
+            stack.recordAttempt(new Address(host, to.port()), false);
             stack.send(datagram);
         }
         return length;
@@ -150,26 +152,26 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     @Override
     public int read(byte[] to, int offset, int length) {
-        if (error != 0 || arrived.isEmpty()) {
+        if (error != 0 || receiveQueue.isEmpty()) {
             return error != 0 ? -takeError() : -EAGAIN;
         }
-        var first = arrived.poll();
+        var first = receiveQueue.poll();
         var bytes = first.bytes();
-        used -= bytes.length + HEAD;
-        sender = new Address(first.from(), first.fromPort());
+        usedBufferBytes -= bytes.length + DATAGRAM_OVERHEAD;
+        lastSender = new Address(first.from(), first.fromPort());
         int count = Math.min(length, bytes.length);
         System.arraycopy(bytes, 0, to, offset, count);
         return count;
     }
 
     @Override
-    public Address sender() {
-        return sender;
+    public Address lastSender() {
+        return lastSender;
     }
 
     @Override
     public int available() {
-        return arrived.isEmpty() ? 0 : arrived.getFirst().bytes().length;
+        return receiveQueue.isEmpty() ? 0 : receiveQueue.getFirst().bytes().length;
     }
 
     @Override
@@ -180,57 +182,58 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
     }
 
     @Override
-    public int join(int group, boolean joins) {
-        boolean isNew = joins ? groups.add(group) : groups.remove(group);
+    public int setMulticastMembership(int group, boolean joins) {
+        boolean isNew = joins ? multicastGroups.add(group) : multicastGroups.remove(group);
         return isNew ? 0 : joins ? -EADDRINUSE : -EADDRNOTAVAIL;
     }
 
     /// Whether this socket accepts a destination address.
-    boolean isFor(int host) {
-        return (local.host() == host || local.host() == Address.ANY)
-                && (!Address.isMulticast(host) || groups.contains(host));
+    boolean acceptsDestination(int host) {
+        return (localAddress.host() == host || localAddress.host() == Address.ANY)
+                && (!Address.isMulticast(host) || multicastGroups.contains(host));
     }
 
     /// Whether this socket accepts a source address.
-    boolean listensTo(int host, int port) {
-        return remote == null || remote.host() == host && remote.port() == port;
+    boolean acceptsSource(int host, int port) {
+        return remoteAddress == null
+                || remoteAddress.host() == host && remoteAddress.port() == port;
     }
 
-    void arrives(Datagram datagram) {
-        int size = datagram.bytes().length + HEAD;
+    void deliver(Datagram datagram) {
+        int size = datagram.bytes().length + DATAGRAM_OVERHEAD;
         int chosen = options().get(SocketOption.SO_RCVBUF);
-        int room = chosen > 0 ? 2 * chosen : ROOM;
-        if (used + size <= room) {
-            used += size;
-            arrived.add(datagram);
+        int room = chosen > 0 ? 2 * chosen : RECEIVE_BUFFER_SIZE;
+        if (usedBufferBytes + size <= room) {
+            usedBufferBytes += size;
+            receiveQueue.add(datagram);
             changed();
         }
     }
 
     /// Handles an ICMP port unreachable error from the connected peer.
-    void refused() {
+    void onPortUnreachable() {
         error = ECONNREFUSED;
         changed();
     }
 
     @Override
-    public int ready() {
-        return OUT | (arrived.isEmpty() ? 0 : IN) | (error == 0 ? 0 : IN | ERROR);
+    public int readyEvents() {
+        return OUT | (receiveQueue.isEmpty() ? 0 : IN) | (error == 0 ? 0 : IN | ERROR);
     }
 
     @Override
-    public Address local() {
-        return local;
+    public Address localAddress() {
+        return localAddress;
     }
 
     @Override
-    public Address remote() {
-        return remote;
+    public Address remoteAddress() {
+        return remoteAddress;
     }
 
     @Override
     public void close() {
-        if (!isClosed && local.port() != 0) {
+        if (!isClosed && localAddress.port() != 0) {
             stack.remove(this);
         }
         isClosed = true;

@@ -25,7 +25,7 @@ record FileCommands(Path directory) {
 
     private static final long KILOBYTE = 1024;
     private static final long BLOCK = 4096;
-    private static final int PERMISSIONS = 0b111_111_111_111;
+    private static final int PERMISSION_MASK = 0b111_111_111_111;
     private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
 
     private static final String DF_HEADER =
@@ -34,7 +34,7 @@ record FileCommands(Path directory) {
     /// What a command does with one operand.
     private interface Action {
         /// @return its output
-        String on(Path file, String name) throws IOException;
+        String apply(Path file, String name) throws IOException;
     }
 
     /// Returns nothing for options that are not simulated.
@@ -46,25 +46,27 @@ record FileCommands(Path directory) {
                     case "chmod" -> chmod(arguments);
                     case "df" ->
                             arguments.hasOnly("kP")
-                                    ? each(name, DF_HEADER, files, (file, _) -> free(file))
+                                    ? runForEachFile(
+                                            name, DF_HEADER, files, (file, _) -> dfLine(file))
                                     : null;
                     case "du" ->
                             arguments.hasOnly("sk") && arguments.has('s')
-                                    ? each(name, "", files, FileCommands::usage)
+                                    ? runForEachFile(name, "", files, FileCommands::duLine)
                                     : null;
                     default ->
                             arguments.hasOnly("ld") && arguments.has('l') && arguments.has('d')
-                                    ? each(name, "", files, FileCommands::listing)
+                                    ? runForEachFile(name, "", files, FileCommands::lsLine)
                                     : null;
                 });
     }
 
-    private CommandResult each(String command, String header, List<String> files, Action action) {
+    private CommandResult runForEachFile(
+            String command, String header, List<String> files, Action action) {
         var stdout = new StringBuilder(header);
         var stderr = new StringBuilder();
         for (var name : files) {
             try {
-                stdout.append(action.on(directory.resolve(name), name));
+                stdout.append(action.apply(directory.resolve(name), name));
             } catch (IOException e) {
                 stderr.append(error(command, name, e));
             } catch (UncheckedIOException e) {
@@ -93,30 +95,31 @@ record FileCommands(Path directory) {
             return null;
         }
         var mode = new FileMode(operands.getFirst());
-        return each(
+        return runForEachFile(
                 "chmod",
                 "",
                 operands.subList(1, operands.size()),
                 (file, _) -> {
-                    change(file, mode, arguments.has('R'));
+                    changeMode(file, mode, arguments.has('R'));
                     return "";
                 });
     }
 
-    private static void change(Path file, FileMode mode, boolean isRecursive) throws IOException {
+    private static void changeMode(Path file, FileMode mode, boolean isRecursive)
+            throws IOException {
         boolean isDirectory = Files.isDirectory(file);
-        int before = (Integer) Files.getAttribute(file, "unix:mode") & PERMISSIONS;
+        int before = (Integer) Files.getAttribute(file, "unix:mode") & PERMISSION_MASK;
         Files.setAttribute(file, "unix:mode", mode.applyTo(before, isDirectory));
         if (isRecursive && isDirectory) {
             try (var entries = Files.newDirectoryStream(file, it -> !Files.isSymbolicLink(it))) {
                 for (var entry : entries) {
-                    change(entry, mode, true);
+                    changeMode(entry, mode, true);
                 }
             }
         }
     }
 
-    private static String free(Path file) throws IOException {
+    private static String dfLine(Path file) throws IOException {
         var store = Files.getFileStore(file);
         long total = store.getTotalSpace() / KILOBYTE;
         long available = store.getUsableSpace() / KILOBYTE;
@@ -131,7 +134,7 @@ record FileCommands(Path directory) {
                 Math.ceilDiv(100 * used, total));
     }
 
-    private static String usage(Path root, String name) throws IOException {
+    private static String duLine(Path root, String name) throws IOException {
         long blocks = 0;
         try (var files = Files.walk(root)) {
             for (var file : files.toList()) {
@@ -141,7 +144,7 @@ record FileCommands(Path directory) {
         return blocks * BLOCK / KILOBYTE + "\t" + name + "\n";
     }
 
-    private static String listing(Path file, String name) throws IOException {
+    private static String lsLine(Path file, String name) throws IOException {
         var attributes = attributes(file);
         var time = attributes.lastModifiedTime().toInstant().atOffset(ZoneOffset.UTC);
         int month = 3 * time.getMonth().ordinal();

@@ -30,26 +30,28 @@ record FileMode(String text) {
         }
         int mode = before;
         for (var clause = CLAUSE.matcher(text); clause.find(); ) {
-            int who = who(clause.group(1));
-            int bits = who & rights(clause.group(3), isDirectory || (mode & EXECUTE) != 0);
+            int who = userClassMask(clause.group(1));
+            int bits = who & permissionBits(clause.group(3), isDirectory || (mode & EXECUTE) != 0);
             mode =
                     switch (clause.group(2)) {
                         case "+" -> mode | bits;
                         case "-" -> mode & ~bits;
-                        default -> mode & ~(clause.group(1).isEmpty() ? who("a") : who) | bits;
+                        default ->
+                                mode & ~(clause.group(1).isEmpty() ? userClassMask("a") : who)
+                                        | bits;
                     };
         }
         return mode;
     }
 
-    private static int who(String letters) {
+    private static int userClassMask(String letters) {
         var all = letters.replace("a", "ugo");
         return all.isEmpty()
                 ? UNMASKED
                 : bitsIf(all, "u", USER) | bitsIf(all, "g", GROUP) | bitsIf(all, "o", OTHERS);
     }
 
-    private static int rights(String letters, boolean isExecutable) {
+    private static int permissionBits(String letters, boolean isExecutable) {
         var all = isExecutable ? letters.replace('X', 'x') : letters;
         return bitsIf(all, "r", READ) | bitsIf(all, "w", WRITE) | bitsIf(all, "x", EXECUTE);
     }

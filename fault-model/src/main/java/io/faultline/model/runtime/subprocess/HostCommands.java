@@ -17,7 +17,7 @@ record HostCommands(String host) {
     private static final String USER_ID = "1000";
     private static final String PROCESSORS = "4";
 
-    private static final Map<String, String> CONFIGURATION =
+    private static final Map<String, String> GETCONF_VALUES =
             Map.of(
                     "PAGESIZE", "4096",
                     "PAGE_SIZE", "4096",
@@ -27,18 +27,18 @@ record HostCommands(String host) {
                     "_NPROCESSORS_ONLN", PROCESSORS);
 
     /// The options of `uname`, in the order of its output.
-    private static final String UNAME = "snrvmo";
+    private static final String UNAME_OPTIONS = "snrvmo";
 
     /// Returns nothing for other commands and options.
     Optional<CommandResult> run(String name, List<String> arguments) {
         if (name.equals("true") || name.equals("false")) {
             return Optional.of(new CommandResult("", "", name.equals("true") ? 0 : 1));
         }
-        return Optional.ofNullable(line(name, arguments))
+        return Optional.ofNullable(outputLine(name, arguments))
                 .map(line -> new CommandResult(line + "\n", "", 0));
     }
 
-    private String line(String name, List<String> arguments) {
+    private String outputLine(String name, List<String> arguments) {
         var parsed = CommandArguments.of(arguments);
         boolean isOfUser = parsed.operands().stream().allMatch(USER::equals);
         return switch (name) {
@@ -47,24 +47,24 @@ record HostCommands(String host) {
             case "whoami", "groups" -> arguments.isEmpty() ? USER : null;
             case "hostname" -> parsed.operands().isEmpty() && parsed.hasOnly("fs") ? host : null;
             case "nproc" -> arguments.isEmpty() ? PROCESSORS : null;
-            case "getconf" -> CONFIGURATION.get(String.join(" ", arguments));
+            case "getconf" -> GETCONF_VALUES.get(String.join(" ", arguments));
             case "echo" -> parsed.flags().isEmpty() ? String.join(" ", arguments) : null;
             default -> null;
         };
     }
 
     private String uname(CommandArguments arguments) {
-        if (!arguments.hasOnly("a" + UNAME)) {
+        if (!arguments.hasOnly("a" + UNAME_OPTIONS)) {
             return null;
         }
         var architecture =
                 Abi.ofThisJvm()
-                        .map(it -> it.names().machine())
+                        .map(it -> it.names().unameMachine())
                         .orElse(System.getProperty("os.arch", ""));
         var all = List.of("Linux", host, "6.12", "#1 SMP", architecture, "GNU/Linux");
         var asked = new ArrayList<String>();
         for (int i = 0; i < all.size(); i++) {
-            if (arguments.has('a') || arguments.has(UNAME.charAt(i))) {
+            if (arguments.has('a') || arguments.has(UNAME_OPTIONS.charAt(i))) {
                 asked.add(all.get(i));
             }
         }

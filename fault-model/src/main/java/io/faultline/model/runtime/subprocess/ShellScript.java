@@ -20,15 +20,16 @@ final class ShellScript {
             List.of(";", "&&", "||", DISCARD_ERRORS, DISCARD_OUTPUT, MERGE_ERRORS);
 
     /// The characters with a meaning that is not simulated, outside of and inside double quotes.
-    private static final String SPECIAL = "|&<>()$`\\*?[]{}~#\n";
+    private static final String UNSUPPORTED_CHARACTERS = "|&<>()$`\\*?[]{}~#\n";
 
-    private static final String SPECIAL_IN_QUOTES = "$`\\";
+    private static final String UNSUPPORTED_IN_QUOTES = "$`\\";
 
-    /// @param after the separator in front of it
-    private record Command(String after, List<String> words, List<String> redirections) {
+    /// @param precedingSeparator the separator in front of it
+    private record Command(
+            String precedingSeparator, List<String> words, List<String> redirections) {
 
-        Command(String after) {
-            this(after, new ArrayList<>(), new ArrayList<>());
+        Command(String precedingSeparator) {
+            this(precedingSeparator, new ArrayList<>(), new ArrayList<>());
         }
     }
 
@@ -72,7 +73,7 @@ final class ShellScript {
         } else {
             append(String.valueOf(next));
         }
-        return SPECIAL.indexOf(next) < 0 ? at + 1 : -1;
+        return UNSUPPORTED_CHARACTERS.indexOf(next) < 0 ? at + 1 : -1;
     }
 
     private int readQuotation(String text, int at) {
@@ -83,7 +84,7 @@ final class ShellScript {
         }
         var quoted = text.substring(at + 1, end);
         append(quoted);
-        return quote == '"' && quoted.chars().anyMatch(it -> SPECIAL_IN_QUOTES.indexOf(it) >= 0)
+        return quote == '"' && quoted.chars().anyMatch(it -> UNSUPPORTED_IN_QUOTES.indexOf(it) >= 0)
                 ? -1
                 : end + 1;
     }
@@ -104,7 +105,8 @@ final class ShellScript {
         var stderr = new StringBuilder();
         int code = 0;
         for (var command : commands) {
-            if (command.words.isEmpty() || command.after.equals(code == 0 ? "||" : "&&")) {
+            if (command.words.isEmpty()
+                    || command.precedingSeparator.equals(code == 0 ? "||" : "&&")) {
                 continue;
             }
             var words = command.words;

@@ -22,12 +22,12 @@ public final class Subprocesses {
 
     private static final int NOT_FOUND = 127;
 
-    private final Map<String, CommandResult> fixed;
+    private final Map<String, CommandResult> stubbedResults;
     private final HostCommands hostCommands;
 
-    /// @param fixed results by the first words of a command line
-    public Subprocesses(String host, Map<String, CommandResult> fixed) {
-        this.fixed = fixed;
+    /// @param stubbedResults results by the first words of a command line
+    public Subprocesses(String host, Map<String, CommandResult> stubbedResults) {
+        this.stubbedResults = stubbedResults;
         this.hostCommands = new HostCommands(host);
     }
 
@@ -45,16 +45,16 @@ public final class Subprocesses {
     private Optional<CommandResult> find(List<String> command, Path directory) {
         var name = command.getFirst().substring(command.getFirst().lastIndexOf('/') + 1);
         var arguments = command.subList(1, command.size());
-        return fixed(command.getFirst(), arguments)
-                .or(() -> fixed(name, arguments))
-                .or(() -> builtIn(name, arguments, directory));
+        return stubbedResults(command.getFirst(), arguments)
+                .or(() -> stubbedResults(name, arguments))
+                .or(() -> runBuiltIn(name, arguments, directory));
     }
 
     /// The result for the longest beginning of the command line that ends with a word.
-    private Optional<CommandResult> fixed(String name, List<String> arguments) {
+    private Optional<CommandResult> stubbedResults(String name, List<String> arguments) {
         var line = (name + " " + String.join(" ", arguments)).stripTrailing() + " ";
         for (int end = line.length() - 1; end > 0; end = line.lastIndexOf(' ', end - 1)) {
-            var result = fixed.get(line.substring(0, end));
+            var result = stubbedResults.get(line.substring(0, end));
             if (result != null) {
                 return Optional.of(result);
             }
@@ -62,20 +62,21 @@ public final class Subprocesses {
         return Optional.empty();
     }
 
-    private Optional<CommandResult> builtIn(String name, List<String> arguments, Path directory) {
+    private Optional<CommandResult> runBuiltIn(
+            String name, List<String> arguments, Path directory) {
         return switch (name) {
             case "env" -> arguments.isEmpty() ? Optional.empty() : find(arguments, directory);
             case "sh", "bash" ->
                     arguments.size() == 2 && arguments.getFirst().equals("-c")
                             ? ShellScript.parse(arguments.getLast())
-                                    .map(script -> script.run(it -> inShell(it, directory)))
+                                    .map(script -> script.run(it -> runInShell(it, directory)))
                             : Optional.empty();
             case "chmod", "df", "du", "ls" -> new FileCommands(directory).run(name, arguments);
             default -> hostCommands.run(name, arguments);
         };
     }
 
-    private CommandResult inShell(List<String> command, Path directory) {
+    private CommandResult runInShell(List<String> command, Path directory) {
         var result = find(command, directory);
         if (result.isEmpty()) {
             observe(new SubprocessNotFound(String.join(" ", command)));

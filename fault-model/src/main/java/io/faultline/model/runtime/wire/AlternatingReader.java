@@ -16,7 +16,7 @@ final class AlternatingReader implements RequestReader {
     private static final byte COM_QUERY = 3;
 
     private final Consumer<ServedRequest> requests;
-    private final ByteBuffer head = ByteBuffer.allocate(ServedRequest.LONGEST);
+    private final ByteBuffer head = ByteBuffer.allocate(ServedRequest.MAX_TEXT_BYTES);
     private boolean isReported;
 
     AlternatingReader(Consumer<ServedRequest> requests) {
@@ -34,7 +34,7 @@ final class AlternatingReader implements RequestReader {
     }
 
     @Override
-    public void wrote(byte first) {
+    public void onWrite(byte first) {
         if (head.position() > 0) {
             report();
         }

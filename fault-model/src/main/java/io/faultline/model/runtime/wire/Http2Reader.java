@@ -10,15 +10,15 @@ final class Http2Reader implements RequestReader {
     /// `PRI * HT`.
     static final long PREFACE_START = 0x505249202a204854L;
 
-    private static final int PREFACE = 24;
-    private static final int FRAME_HEADER = 9;
-    private static final int TYPE = 3;
-    private static final int STREAM = 5;
+    private static final int PREFACE_SIZE = 24;
+    private static final int FRAME_HEADER_SIZE = 9;
+    private static final int TYPE_OFFSET = 3;
+    private static final int STREAM_ID_OFFSET = 5;
     private static final byte HEADERS = 1;
 
     private final Consumer<ServedRequest> requests;
-    private final ByteBuffer header = ByteBuffer.allocate(FRAME_HEADER);
-    private int toSkip = PREFACE;
+    private final ByteBuffer header = ByteBuffer.allocate(FRAME_HEADER_SIZE);
+    private int toSkip = PREFACE_SIZE;
     private int lastStream;
 
     Http2Reader(Consumer<ServedRequest> requests) {
@@ -34,8 +34,9 @@ final class Http2Reader implements RequestReader {
                 toSkip -= count;
             } else if (!header.put(bytes.get()).hasRemaining()) {
                 toSkip = header.getInt(0) >>> Byte.SIZE;
-                if (header.get(TYPE) == HEADERS && header.getInt(STREAM) > lastStream) {
-                    lastStream = header.getInt(STREAM);
+                if (header.get(TYPE_OFFSET) == HEADERS
+                        && header.getInt(STREAM_ID_OFFSET) > lastStream) {
+                    lastStream = header.getInt(STREAM_ID_OFFSET);
                     requests.accept(ServedRequest.UNKNOWN);
                 }
                 header.clear();

@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 public final class PostgresFrames {
 
     /// Message bodies are truncated to this many bytes.
-    private static final int KEPT = 64 << 10;
+    private static final int MAX_BODY_BYTES = 64 << 10;
 
-    private static final int PROTOCOL = 3;
+    private static final int PROTOCOL_MAJOR_VERSION = 3;
 
     @FunctionalInterface
     public interface Reader {
@@ -18,19 +18,19 @@ public final class PostgresFrames {
     }
 
     private final Reader reader;
-    private final Runnable negotiates;
+    private final Runnable onEncryptionRequest;
     private final ByteBuffer header = ByteBuffer.allocate(1 + Integer.BYTES);
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
     /// Whether messages still lack a type byte, as a client's do up to its startup message.
     private boolean isStarting;
 
-    private int missing;
+    private int missingBytes;
     private boolean skipsByte;
 
-    private PostgresFrames(Reader reader, Runnable negotiates, boolean isStarting) {
+    private PostgresFrames(Reader reader, Runnable onEncryptionRequest, boolean isStarting) {
         this.reader = reader;
-        this.negotiates = negotiates;
+        this.onEncryptionRequest = onEncryptionRequest;
         this.isStarting = isStarting;
         reset();
     }
@@ -60,12 +60,12 @@ public final class PostgresFrames {
             if (header.hasRemaining()) {
                 addToHeader(rest.get());
             } else {
-                int count = Math.min(missing, rest.remaining());
-                body.write(bytes, rest.position(), Math.min(count, KEPT - body.size()));
+                int count = Math.min(missingBytes, rest.remaining());
+                body.write(bytes, rest.position(), Math.min(count, MAX_BODY_BYTES - body.size()));
                 rest.position(rest.position() + count);
-                missing -= count;
+                missingBytes -= count;
             }
-            if (!header.hasRemaining() && missing == 0) {
+            if (!header.hasRemaining() && missingBytes == 0) {
                 emit();
             }
         }
@@ -73,8 +73,8 @@ public final class PostgresFrames {
 
     private void addToHeader(byte next) {
         if (!header.put(next).hasRemaining()) {
-            missing = header.getInt(1) - Integer.BYTES;
-            if (missing < 0) {
+            missingBytes = header.getInt(1) - Integer.BYTES;
+            if (missingBytes < 0) {
                 throw new IllegalArgumentException("a message is shorter than its header");
             }
         }
@@ -84,10 +84,10 @@ public final class PostgresFrames {
         var content = ByteBuffer.wrap(body.toByteArray());
         if (!isStarting) {
             reader.read((char) header.get(0), content);
-        } else if (content.getShort() == PROTOCOL) {
+        } else if (content.getShort() == PROTOCOL_MAJOR_VERSION) {
             isStarting = false;
         } else {
-            negotiates.run();
+            onEncryptionRequest.run();
         }
         reset();
     }

@@ -20,7 +20,7 @@ final class PostgresReader implements RequestReader {
     private final Map<String, ServedRequest> statements = new HashMap<>();
 
     private boolean isNegotiating;
-    private Optional<RequestReader> opaque = Optional.empty();
+    private Optional<RequestReader> encryptedReader = Optional.empty();
 
     PostgresReader(Consumer<ServedRequest> requests) {
         this.requests = requests;
@@ -29,37 +29,37 @@ final class PostgresReader implements RequestReader {
 
     @Override
     public void read(ByteBuffer bytes, boolean isDrained) {
-        if (opaque.isPresent()) {
-            opaque.get().read(bytes, isDrained);
+        if (encryptedReader.isPresent()) {
+            encryptedReader.get().read(bytes, isDrained);
             return;
         }
         try {
             frames.add(bytes.array(), bytes.position(), bytes.remaining());
         } catch (BufferUnderflowException | IllegalArgumentException _) {
-            opaque = Optional.of(new AlternatingReader(requests));
+            encryptedReader = Optional.of(new AlternatingReader(requests));
         }
     }
 
     @Override
-    public void wrote(byte first) {
+    public void onWrite(byte first) {
         if (isNegotiating && first != 'N') {
-            opaque = Optional.of(new AlternatingReader(requests));
+            encryptedReader = Optional.of(new AlternatingReader(requests));
         }
         isNegotiating = false;
-        opaque.ifPresent(it -> it.wrote(first));
+        encryptedReader.ifPresent(it -> it.onWrite(first));
     }
 
     private void readMessage(char type, ByteBuffer body) {
         switch (type) {
-            case 'Q' -> requests.accept(ServedRequest.sql(text(body)));
-            case 'P' -> statements.put(text(body), ServedRequest.sql(text(body)));
+            case 'Q' -> requests.accept(ServedRequest.sql(readCString(body)));
+            case 'P' -> statements.put(readCString(body), ServedRequest.sql(readCString(body)));
             case 'B' -> {
-                text(body); // the portal
-                requests.accept(statements.getOrDefault(text(body), ServedRequest.UNKNOWN));
+                readCString(body); // the portal
+                requests.accept(statements.getOrDefault(readCString(body), ServedRequest.UNKNOWN));
             }
             case 'C' -> {
                 if (body.get() == 'S') {
-                    statements.remove(text(body));
+                    statements.remove(readCString(body));
                 }
             }
             default -> {}
@@ -67,7 +67,7 @@ final class PostgresReader implements RequestReader {
     }
 
     /// Reads a string that ends with a zero byte, or with a truncated body.
-    private static String text(ByteBuffer body) {
+    private static String readCString(ByteBuffer body) {
         int from = body.position();
         int length = 0;
         while (body.hasRemaining() && body.get() != 0) {
@@ -76,7 +76,7 @@ final class PostgresReader implements RequestReader {
         return new String(
                 body.array(),
                 from,
-                Math.min(length, ServedRequest.LONGEST),
+                Math.min(length, ServedRequest.MAX_TEXT_BYTES),
                 StandardCharsets.UTF_8);
     }
 }

@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 final class ProtocolDetector implements RequestReader {
 
     /// Enough for the length and the version in the first message of PostgreSQL.
-    private static final int ENOUGH = 8;
+    private static final int DETECTION_BYTES = 8;
 
     private static final short POSTGRES_VERSION = 3;
     private static final short POSTGRES_NEGOTIATION = 1234;
-    private static final int LONGEST_STARTUP = 10_000;
+    private static final int MAX_STARTUP_LENGTH = 10_000;
 
     private final Consumer<ServedRequest> requests;
-    private ByteBuffer start = ByteBuffer.allocate(0);
-    private RequestReader chosen;
+    private ByteBuffer firstBytes = ByteBuffer.allocate(0);
+    private RequestReader delegate;
 
     ProtocolDetector(Consumer<ServedRequest> requests) {
         this.requests = requests;
@@ -23,48 +23,49 @@ final class ProtocolDetector implements RequestReader {
 
     @Override
     public void read(ByteBuffer bytes, boolean isDrained) {
-        if (chosen != null) {
-            chosen.read(bytes, isDrained);
+        if (delegate != null) {
+            delegate.read(bytes, isDrained);
             return;
         }
-        start =
-                ByteBuffer.allocate(start.remaining() + bytes.remaining())
-                        .put(start)
+        firstBytes =
+                ByteBuffer.allocate(firstBytes.remaining() + bytes.remaining())
+                        .put(firstBytes)
                         .put(bytes)
                         .flip();
-        if (isDrained || start.remaining() >= ENOUGH) {
+        if (isDrained || firstBytes.remaining() >= DETECTION_BYTES) {
             choose(isDrained);
         }
     }
 
     @Override
-    public void wrote(byte first) {
-        if (chosen == null) {
+    public void onWrite(byte first) {
+        if (delegate == null) {
             choose(true);
         }
-        chosen.wrote(first);
+        delegate.onWrite(first);
     }
 
     private void choose(boolean isDrained) {
-        if (start.remaining() < ENOUGH) {
-            chosen = new AlternatingReader(requests);
-        } else if (start.get(0) == '*' && Character.isDigit(start.get(1))) {
-            chosen = new RespReader(requests);
-        } else if (start.getLong(0) == Http2Reader.PREFACE_START) {
-            chosen = new Http2Reader(requests);
+        if (firstBytes.remaining() < DETECTION_BYTES) {
+            delegate = new AlternatingReader(requests);
+        } else if (firstBytes.get(0) == '*' && Character.isDigit(firstBytes.get(1))) {
+            delegate = new RespReader(requests);
+        } else if (firstBytes.getLong(0) == Http2Reader.PREFACE_START) {
+            delegate = new Http2Reader(requests);
         } else {
-            chosen = isPostgres() ? new PostgresReader(requests) : new AlternatingReader(requests);
+            delegate =
+                    isPostgres() ? new PostgresReader(requests) : new AlternatingReader(requests);
         }
-        if (start.hasRemaining()) {
-            chosen.read(start, isDrained);
+        if (firstBytes.hasRemaining()) {
+            delegate.read(firstBytes, isDrained);
         }
-        start = ByteBuffer.allocate(0);
+        firstBytes = ByteBuffer.allocate(0);
     }
 
     private boolean isPostgres() {
-        short code = start.getShort(Integer.BYTES);
-        return start.getInt(0) >= ENOUGH
-                && start.getInt(0) <= LONGEST_STARTUP
+        short code = firstBytes.getShort(Integer.BYTES);
+        return firstBytes.getInt(0) >= DETECTION_BYTES
+                && firstBytes.getInt(0) <= MAX_STARTUP_LENGTH
                 && (code == POSTGRES_VERSION || code == POSTGRES_NEGOTIATION);
     }
 }

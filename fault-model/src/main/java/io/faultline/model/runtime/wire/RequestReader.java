@@ -12,7 +12,7 @@ public interface RequestReader {
     void read(ByteBuffer bytes, boolean isDrained);
 
     /// The server has written bytes.
-    default void wrote(byte first) {
+    default void onWrite(byte first) {
         // Most protocols delimit their requests themselves.
     }
 

@@ -29,6 +29,6 @@ final class RespReader implements RequestReader {
         var text = String.join(" ", command.words());
         requests.accept(
                 ServedRequest.command(
-                        text.substring(0, Math.min(text.length(), ServedRequest.LONGEST))));
+                        text.substring(0, Math.min(text.length(), ServedRequest.MAX_TEXT_BYTES))));
     }
 }

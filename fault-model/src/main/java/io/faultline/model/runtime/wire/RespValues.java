@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 /// Splits one direction of a Redis connection into the top-level values of RESP 2 or 3, each
 /// flattened to its first strings.
 public final class RespValues {
-    private static final int LONGEST = 2000;
-    private static final int MOST_WORDS = 64;
-    private static final int CRLF = 2;
+    private static final int MAX_STRING_BYTES = 2000;
+    private static final int MAX_WORDS = 64;
+    private static final int CRLF_LENGTH = 2;
 
     private final Consumer<Value> values;
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -40,7 +40,7 @@ public final class RespValues {
                 readBulk(bytes[i]);
             } else if (bytes[i] == '\n') {
                 readLine(take().strip());
-            } else if (text.size() < LONGEST) {
+            } else if (text.size() < MAX_STRING_BYTES) {
                 text.write(bytes[i]);
             }
         }
@@ -54,7 +54,7 @@ public final class RespValues {
 
     private void readBulk(byte next) {
         missingBytes--;
-        if (missingBytes >= CRLF && text.size() < LONGEST) {
+        if (missingBytes >= CRLF_LENGTH && text.size() < MAX_STRING_BYTES) {
             text.write(next);
         } else if (missingBytes == 0) {
             end(List.of(take()));
@@ -77,7 +77,7 @@ public final class RespValues {
             return;
         }
         switch (first) {
-            case '$', '=', '!' -> missingBytes = Long.parseLong(rest) + CRLF;
+            case '$', '=', '!' -> missingBytes = Long.parseLong(rest) + CRLF_LENGTH;
             case '*', '~', '>', '%' -> {
                 missingParts += Long.parseLong(rest) * (first == '%' ? 2 : 1);
                 end(List.of());
@@ -88,7 +88,7 @@ public final class RespValues {
     }
 
     private void end(List<String> more) {
-        more.stream().limit(MOST_WORDS - words.size()).forEach(words::add);
+        more.stream().limit(MAX_WORDS - words.size()).forEach(words::add);
         if (missingParts == 0) {
             values.accept(new Value(type, List.copyOf(words)));
             words.clear();

@@ -10,15 +10,15 @@ public record ServedRequest(String text, String kind) {
     static final ServedRequest UNKNOWN = new ServedRequest("", "");
 
     /// How many bytes of a request are kept.
-    static final int LONGEST = 512;
+    static final int MAX_TEXT_BYTES = 512;
 
-    private static final int LONGEST_KIND = 60;
+    private static final int MAX_KIND_LENGTH = 60;
 
     /// Its kind ends before the query, or before the first segment with a digit.
     static ServedRequest http(String method, String target) {
         int end = 0;
         while (end < target.length() && target.charAt(end) != '?') {
-            if (Character.isDigit(target.charAt(end)) && !isVersion(target, end)) {
+            if (Character.isDigit(target.charAt(end)) && !isVersionSegment(target, end)) {
                 end = target.lastIndexOf('/', end) + 1;
                 break;
             }
@@ -28,7 +28,7 @@ public record ServedRequest(String text, String kind) {
     }
 
     /// As in `/v1/orders`.
-    private static boolean isVersion(String target, int digit) {
+    private static boolean isVersionSegment(String target, int digit) {
         return target.startsWith("/v", digit - 2) && target.startsWith("/", digit + 1);
     }
 
@@ -58,12 +58,12 @@ public record ServedRequest(String text, String kind) {
 
     private static ServedRequest of(String text, int kindLength) {
         return new ServedRequest(
-                text, text.substring(0, Math.min(kindLength, LONGEST_KIND)).strip());
+                text, text.substring(0, Math.min(kindLength, MAX_KIND_LENGTH)).strip());
     }
 
     /// How many characters a prefix covers, whatever their case; -1 if it does not match. A prefix
     /// that is a path matches any HTTP method.
-    public int match(String prefix) {
+    public int matchLength(String prefix) {
         int from = prefix.startsWith("/") ? text.indexOf(' ') + 1 : 0;
         return text.regionMatches(true, from, prefix, 0, prefix.length())
                 ? from + prefix.length()

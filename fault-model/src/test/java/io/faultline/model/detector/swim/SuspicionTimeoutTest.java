@@ -28,36 +28,41 @@ class SuspicionTimeoutTest {
     void theTimeoutShrinksWithEachConfirmation(
             int others, int needed, int elapsed, int least, int most, int left) {
         var time = new SuspicionTimeout(least * MS, most * MS, needed);
-        assertThat(time.remaining(others, elapsed * 1000 * MS)).isEqualTo(left * MS);
+        assertThat(time.remainingNanos(others, elapsed * 1000 * MS)).isEqualTo(left * MS);
     }
 
     @ParameterizedTest
     @CsvSource({"5, 1000", "10, 1000", "50, 1698", "100, 2000", "500, 2698", "1000, 3000"})
     void theTimeoutGrowsWithTheNumberOfMembers(int members, int third) {
         var time = SuspicionTimeout.of(members, 3, 1, 1000 * MS);
-        assertThat(time.remaining(0, 0)).isEqualTo(3 * third * MS);
+        assertThat(time.remainingNanos(0, 0)).isEqualTo(3 * third * MS);
     }
 
     @Test
     void aGroupTooSmallForConfirmationsUsesTheMinimumTimeout() {
-        assertThat(SuspicionTimeout.of(3, 4, 6, 1000 * MS).remaining(0, 0)).isEqualTo(4000 * MS);
-        assertThat(SuspicionTimeout.of(4, 4, 6, 1000 * MS).remaining(0, 0)).isEqualTo(24_000 * MS);
+        assertThat(SuspicionTimeout.of(3, 4, 6, 1000 * MS).remainingNanos(0, 0))
+                .isEqualTo(4000 * MS);
+        assertThat(SuspicionTimeout.of(4, 4, 6, 1000 * MS).remainingNanos(0, 0))
+                .isEqualTo(24_000 * MS);
     }
 
     @Test
     void onlyANewerMembershipUpdateIsAccepted() {
         var roster = new MemberStatusTable(3);
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.ALIVE, 0, 0))).isFalse();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.SUSPECTED, 0, 0))).isTrue();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.SUSPECTED, 0, 2))).isFalse();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.ALIVE, 0, 1))).isFalse();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.ALIVE, 1, 1))).isTrue();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.DEAD, 0, 0))).isFalse();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.DEAD, 1, 0))).isTrue();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.SUSPECTED, 5, 0))).isFalse();
-        assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.ALIVE, 2, 1))).isTrue();
-        assertThat(roster.standing(1)).isEqualTo(SwimStatus.ALIVE);
-        assertThat(roster.words(0))
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.ALIVE, 0, 0))).isFalse();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.SUSPECTED, 0, 0)))
+                .isTrue();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.SUSPECTED, 0, 2)))
+                .isFalse();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.ALIVE, 0, 1))).isFalse();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.ALIVE, 1, 1))).isTrue();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.DEAD, 0, 0))).isFalse();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.DEAD, 1, 0))).isTrue();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.SUSPECTED, 5, 0)))
+                .isFalse();
+        assertThat(roster.applyUpdate(new MembershipUpdate(1, SwimStatus.ALIVE, 2, 1))).isTrue();
+        assertThat(roster.status(1)).isEqualTo(SwimStatus.ALIVE);
+        assertThat(roster.toUpdates(0))
                 .containsExactly(new MembershipUpdate(1, SwimStatus.ALIVE, 2, 0));
     }
 
@@ -68,22 +73,22 @@ class SuspicionTimeoutTest {
         var one = new MembershipUpdate(1, SwimStatus.DEAD, 0, 0);
         var two = new MembershipUpdate(2, SwimStatus.DEAD, 0, 0);
         rumours.add(one);
-        assertThat(rumours.next(1, Optional.empty())).containsExactly(one);
+        assertThat(rumours.selectUpdates(1, Optional.empty())).containsExactly(one);
         rumours.add(two);
-        assertThat(rumours.next(1, Optional.empty())).containsExactly(two);
-        assertThat(rumours.next(2, Optional.of(two))).containsExactly(two, one);
-        assertThat(rumours.next(2, Optional.empty())).containsExactly(two);
+        assertThat(rumours.selectUpdates(1, Optional.empty())).containsExactly(two);
+        assertThat(rumours.selectUpdates(2, Optional.of(two))).containsExactly(two, one);
+        assertThat(rumours.selectUpdates(2, Optional.empty())).containsExactly(two);
         assertThat(rumours.isEmpty()).isTrue();
     }
 
     @Test
     void poorLocalHealthScalesUpTimeouts() {
         var health = new LocalHealth(8);
-        health.suffer(3);
-        assertThat(health.scaled(1000)).isEqualTo(4000);
-        health.suffer(100);
+        health.adjustScore(3);
+        assertThat(health.scaleTimeout(1000)).isEqualTo(4000);
+        health.adjustScore(100);
         assertThat(health.score()).isEqualTo(7);
-        health.suffer(-100);
-        assertThat(health.scaled(1000)).isEqualTo(1000);
+        health.adjustScore(-100);
+        assertThat(health.scaleTimeout(1000)).isEqualTo(1000);
     }
 }

@@ -87,9 +87,10 @@ class WatchTest {
                         true,
                         new Constant(0),
                         Votes.Way.ALONE);
-        assertThat(received.left(400 * second, 340 * second)).isEqualTo(120 * second);
-        assertThat(cast.left(400 * second, 340 * second)).isEqualTo(180 * second);
-        assertThat(cast.left(400 * second, 520 * second)).isZero();
+        assertThat(received.remainingValidityNanos(400 * second, 340 * second))
+                .isEqualTo(120 * second);
+        assertThat(cast.remainingValidityNanos(400 * second, 340 * second)).isEqualTo(180 * second);
+        assertThat(cast.remainingValidityNanos(400 * second, 520 * second)).isZero();
     }
 
     @Test

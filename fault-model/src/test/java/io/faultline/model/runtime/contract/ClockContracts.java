@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -34,11 +34,11 @@ class ClockContracts {
                         () ->
                                 LocalDateTime.now(ZoneId.of("UTC"))
                                         .toInstant(java.time.ZoneOffset.UTC));
-        say(
+        print(
                 clocks.stream()
                         .map(clock -> Duration.between(first, clock.get()).abs().toSeconds() < 2)
                         .toList());
-        say(LocalDate.now().getYear() >= 2026);
+        print(LocalDate.now().getYear() >= 2026);
     }
 
     static void timePassesInAllOfThem() throws Exception {
@@ -46,37 +46,40 @@ class ClockContracts {
         long nanos = System.nanoTime();
         long millis = System.currentTimeMillis();
         Thread.sleep(300);
-        say(Contracts.tenths(System.nanoTime() - nanos));
-        say(Contracts.tenths((System.currentTimeMillis() - millis) * 1_000_000));
-        say(Contracts.tenths((new Date().getTime() - date.getTime()) * 1_000_000));
+        print(Contracts.formatTenths(System.nanoTime() - nanos));
+        print(Contracts.formatTenths((System.currentTimeMillis() - millis) * 1_000_000));
+        print(Contracts.formatTenths((new Date().getTime() - date.getTime()) * 1_000_000));
     }
 
     static void defaultsCanBeSet() {
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
         Locale.setDefault(Locale.GERMANY);
-        say(ZoneId.systemDefault() + " " + String.format("%.2f", 1.5));
-        say(LocalDateTime.ofInstant(Instant.EPOCH, ZoneId.systemDefault()));
+        print(ZoneId.systemDefault() + " " + String.format("%.2f", 1.5));
+        print(LocalDateTime.ofInstant(Instant.EPOCH, ZoneId.systemDefault()));
     }
 
     static void generatorsWithASeedRepeatThemselves() throws Exception {
-        say(new java.util.Random(7).nextInt() + " " + new java.util.SplittableRandom(7).nextInt());
+        print(
+                new java.util.Random(7).nextInt()
+                        + " "
+                        + new java.util.SplittableRandom(7).nextInt());
         var first = java.security.SecureRandom.getInstance("SHA1PRNG");
         first.setSeed(7);
-        say(first.nextInt());
+        print(first.nextInt());
     }
 
     static void generatorsWithoutASeedDiffer() {
-        say(
+        print(
                 IntStream.range(0, 50)
                         .mapToObj(i -> new java.util.Random().nextLong())
                         .collect(Collectors.toSet())
                         .size());
-        say(
+        print(
                 IntStream.range(0, 50)
                         .mapToObj(i -> java.util.UUID.randomUUID())
                         .collect(Collectors.toSet())
                         .size());
-        say(Math.random() != Math.random());
+        print(Math.random() != Math.random());
     }
 
     static void objectsHaveHashCodesOfTheirOwn() {
@@ -84,8 +87,8 @@ class ClockContracts {
                 IntStream.range(0, 1000)
                         .mapToObj(i -> new Object().hashCode())
                         .collect(Collectors.toSet());
-        say(hashes.size() > 990);
+        print(hashes.size() > 990);
         var object = new Object();
-        say(object.hashCode() == System.identityHashCode(object));
+        print(object.hashCode() == System.identityHashCode(object));
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// on a machine and in virtual time.
 public final class Contracts {
 
-    private static final List<Class<?>> ALL =
+    private static final List<Class<?>> CONTRACT_CLASSES =
             List.of(
                     ClockContracts.class,
                     FileContracts.class,
@@ -32,13 +32,13 @@ public final class Contracts {
                     ReflectionContracts.class,
                     ThreadContracts.class);
 
-    private static final long TENTH = 100_000_000;
+    private static final long TENTH_SECOND_NANOS = 100_000_000;
 
     private Contracts() {}
 
     /// The names of all.
     static Stream<String> names() {
-        return ALL.stream().flatMap(Contracts::methods).map(Contracts::name);
+        return CONTRACT_CLASSES.stream().flatMap(Contracts::methods).map(Contracts::name);
     }
 
     private static Stream<Method> methods(Class<?> type) {
@@ -58,7 +58,7 @@ public final class Contracts {
     /// Runs one of them.
     public static void main(String[] arguments) throws Exception {
         var method =
-                ALL.stream()
+                CONTRACT_CLASSES.stream()
                         .flatMap(Contracts::methods)
                         .filter(it -> name(it).equals(arguments[0]))
                         .findFirst()
@@ -71,7 +71,7 @@ public final class Contracts {
         }
     }
 
-    static void say(Object what) {
+    static void print(Object what) {
         System.out.println(what);
     }
 
@@ -85,7 +85,7 @@ public final class Contracts {
         try {
             body.run();
         } catch (Exception | Error e) {
-            say("threw " + e);
+            print("threw " + e);
         }
     }
 
@@ -101,10 +101,10 @@ public final class Contracts {
     static String timed(Body body) throws Exception {
         long begin = System.nanoTime();
         body.run();
-        return tenths(System.nanoTime() - begin);
+        return formatTenths(System.nanoTime() - begin);
     }
 
-    static String tenths(long nanos) {
-        return Math.round((double) nanos / TENTH) / 10.0 + " s";
+    static String formatTenths(long nanos) {
+        return Math.round((double) nanos / TENTH_SECOND_NANOS) / 10.0 + " s";
     }
 }

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 class ContractsTest {
 
     private static final Path CLASSES = Path.of("target/test-classes").toAbsolutePath();
-    private static final Path PLAIN = Path.of("src/test/resources/contracts.txt");
+    private static final Path GOLDEN_FILE = Path.of("src/test/resources/contracts.txt");
 
     @TempDir private Path folder;
 
@@ -66,12 +66,12 @@ class ContractsTest {
         var said =
                 run.until(30_000).trace().stream()
                         .map(Trace.Entry::what)
-                        .flatMap(ContractsTest::said)
+                        .flatMap(ContractsTest::outputLines)
                         .collect(Collectors.joining("\n"));
-        assertThat(said).isEqualTo(plain().get(name));
+        assertThat(said).isEqualTo(goldenOutputs().get(name));
     }
 
-    private static Stream<String> said(Observation what) {
+    private static Stream<String> outputLines(Observation what) {
         return switch (what) {
             case Printed printed when !printed.error() -> Stream.of(printed.line());
             case ProgramExited(int code) -> Stream.of("exit " + code);
@@ -79,9 +79,9 @@ class ContractsTest {
         };
     }
 
-    private static TreeMap<String, String> plain() throws IOException {
+    private static TreeMap<String, String> goldenOutputs() throws IOException {
         var plain = new TreeMap<String, String>();
-        for (var part : Files.readString(PLAIN).split("(?m)^== ")) {
+        for (var part : Files.readString(GOLDEN_FILE).split("(?m)^== ")) {
             int end = part.indexOf('\n');
             if (end > 0) {
                 plain.put(part.substring(0, end), part.substring(end + 1).strip());
@@ -103,7 +103,7 @@ class ContractsTest {
         for (var run : runs) {
             all.append(run.get());
         }
-        Files.writeString(PLAIN, all);
+        Files.writeString(GOLDEN_FILE, all);
     }
 
     private String inOrdinaryJvm(String name) throws Exception {

@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.formatTenths;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
-import static io.faultline.model.runtime.contract.Contracts.tenths;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -35,16 +35,16 @@ class FileContracts {
             again.write('2');
         }
         var last = Files.getLastModifiedTime(file).toInstant();
-        say(tenths(Duration.between(first, last).toNanos()));
-        say(file.toFile().lastModified() == last.toEpochMilli());
-        say(Duration.between(last, Instant.now()).toSeconds());
+        print(formatTenths(Duration.between(first, last).toNanos()));
+        print(file.toFile().lastModified() == last.toEpochMilli());
+        print(Duration.between(last, Instant.now()).toSeconds());
     }
 
     static void aFileKeepsTheTimeThatItIsGiven() throws IOException {
         var file = Files.writeString(Path.of("old"), "1");
         Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000_000_000L));
         var copy = Files.copy(file, Path.of("copy"), StandardCopyOption.COPY_ATTRIBUTES);
-        say(Files.move(copy, Path.of("moved")).toFile().lastModified());
+        print(Files.move(copy, Path.of("moved")).toFile().lastModified());
     }
 
     static void aWatchTellsOfNewFiles() throws Exception {
@@ -56,7 +56,7 @@ class FileContracts {
                 Files.createFile(folder.resolve("new"));
             });
             var event = watch.poll(10, TimeUnit.SECONDS).pollEvents().getFirst();
-            say(event.kind() + " " + event.context());
+            print(event.kind() + " " + event.context());
         }
     }
 
@@ -67,7 +67,7 @@ class FileContracts {
             var lock = one.tryLock();
             attempt(other::tryLock);
             lock.release();
-            say(other.tryLock().isValid());
+            print(other.tryLock().isValid());
         }
     }
 
@@ -77,7 +77,7 @@ class FileContracts {
             memory.putLong(8, 42);
             memory.force();
             file.seek(8);
-            say(file.readLong() + " of " + file.length());
+            print(file.readLong() + " of " + file.length());
         }
     }
 
@@ -86,25 +86,25 @@ class FileContracts {
         try (var channel =
                 AsynchronousFileChannel.open(
                         file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            say(channel.write(ByteBuffer.allocate(7), 3).get() + " " + Files.size(file));
+            print(channel.write(ByteBuffer.allocate(7), 3).get() + " " + Files.size(file));
         }
     }
 
     static void namesBeginInTheWorkingDirectory() {
         var here = Path.of("").toAbsolutePath().toString();
-        say(here.equals(System.getProperty("user.dir")));
-        say(new File("x").getAbsolutePath().equals(Path.of("x").toAbsolutePath().toString()));
+        print(here.equals(System.getProperty("user.dir")));
+        print(new File("x").getAbsolutePath().equals(Path.of("x").toAbsolutePath().toString()));
         attempt(() -> new FileInputStream("none").close());
         attempt(() -> Files.delete(Path.of("none")));
     }
 
     static void aDiskHasRoom() throws IOException {
         var disk = Files.getFileStore(Path.of("."));
-        say(disk.getTotalSpace() >= disk.getUsableSpace() && disk.getUsableSpace() > 0);
+        print(disk.getTotalSpace() >= disk.getUsableSpace() && disk.getUsableSpace() > 0);
     }
 
     static void theClassPathIsThere() {
-        say(
+        print(
                 Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                         .allMatch(place -> new File(place).exists()));
     }

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.util.ArrayList;
@@ -18,13 +18,17 @@ class FutureContracts {
 
     static void timeoutsOfACompletableFuture() throws Exception {
         var never = new CompletableFuture<String>();
-        say(timed(() -> attempt(() -> never.copy().orTimeout(200, TimeUnit.MILLISECONDS).join())));
-        say(timed(() -> say(never.completeOnTimeout("late", 300, TimeUnit.MILLISECONDS).join())));
+        print(
+                timed(() ->
+                        attempt(() -> never.copy().orTimeout(200, TimeUnit.MILLISECONDS).join())));
+        print(
+                timed(() ->
+                        print(never.completeOnTimeout("late", 300, TimeUnit.MILLISECONDS).join())));
     }
 
     static void aDelayedExecutorWaits() throws Exception {
         var delayed = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
-        say(timed(() -> say(CompletableFuture.supplyAsync(() -> "done", delayed).get())));
+        print(timed(() -> print(CompletableFuture.supplyAsync(() -> "done", delayed).get())));
     }
 
     static void stagesFollowEachOther() throws Exception {
@@ -34,38 +38,38 @@ class FutureContracts {
                     return 2;
                 });
         var second = CompletableFuture.supplyAsync(() -> 3);
-        say(first.thenCombineAsync(second, (a, b) -> a * b).thenApply(it -> it + 1).get());
-        say(CompletableFuture.anyOf(first, second).get() != null);
+        print(first.thenCombineAsync(second, (a, b) -> a * b).thenApply(it -> it + 1).get());
+        print(CompletableFuture.anyOf(first, second).get() != null);
         CompletableFuture.allOf(first, second).join();
         var failed =
                 CompletableFuture.supplyAsync(() -> {
                     throw new IllegalStateException("oops");
                 });
-        say(failed.exceptionally(e -> e.getClass().getSimpleName()).get());
+        print(failed.exceptionally(e -> e.getClass().getSimpleName()).get());
         try {
             failed.join();
         } catch (CompletionException e) {
-            say(e.getCause());
+            print(e.getCause());
         }
     }
 
     static void theCommonPoolHasDaemons() throws Exception {
-        say(CompletableFuture.supplyAsync(() -> Thread.currentThread().isDaemon()).get());
-        say(ForkJoinPool.commonPool().submit(() -> Thread.currentThread().getName()).get());
+        print(CompletableFuture.supplyAsync(() -> Thread.currentThread().isDaemon()).get());
+        print(ForkJoinPool.commonPool().submit(() -> Thread.currentThread().getName()).get());
     }
 
     static void aTaskIsDoneOnce() throws Exception {
         var task =
                 new FutureTask<>(() -> {
-                    say("runs");
+                    print("runs");
                     return "result";
                 });
         var thread = new Thread(task);
         thread.start();
-        say(task.get());
+        print(task.get());
         task.run();
         thread.join();
-        say(task.state());
+        print(task.state());
     }
 
     static void aPublisherDeliversInOrder() throws Exception {
@@ -90,7 +94,7 @@ class FutureContracts {
 
                         @Override
                         public void onError(Throwable thrown) {
-                            say(thrown);
+                            print(thrown);
                         }
 
                         @Override
@@ -103,6 +107,6 @@ class FutureContracts {
             }
         }
         done.await();
-        say(got);
+        print(got);
     }
 }

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import java.io.ByteArrayOutputStream;
@@ -33,29 +33,31 @@ final class HostContracts {
                         "conf/logging.properties",
                         "lib/security/cacerts",
                         "lib/modules")) {
-            say(Files.isRegularFile(home.resolve(file)) && home.resolve(file).toFile().canRead());
+            print(Files.isRegularFile(home.resolve(file)) && home.resolve(file).toFile().canRead());
         }
-        say(
+        print(
                 home.toRealPath().equals(home)
                         + " "
                         + home.toFile().getCanonicalPath().equals(home.toString()));
-        say(Files.readString(home.resolve("release")).contains(System.getProperty("java.version")));
+        print(
+                Files.readString(home.resolve("release"))
+                        .contains(System.getProperty("java.version")));
         try (var files = Files.list(home)) {
-            say(files.anyMatch(home.resolve("lib")::equals));
+            print(files.anyMatch(home.resolve("lib")::equals));
         }
         try (var image =
                 FileSystems.newFileSystem(
                         URI.create("jrt:/"), Map.of("java.home", home.toString()))) {
-            say(Files.exists(image.getPath("/modules/java.base/java/lang/Object.class")));
+            print(Files.exists(image.getPath("/modules/java.base/java/lang/Object.class")));
         }
     }
 
     static void theDirectoriesOfStandardPropertiesExist() {
         for (var name : List.of("java.home", "sun.boot.library.path", "user.dir", "user.home")) {
-            say(name + " " + Files.isDirectory(Path.of(System.getProperty(name))));
+            print(name + " " + Files.isDirectory(Path.of(System.getProperty(name))));
         }
-        say(System.getProperty("sun.java.command"));
-        say(System.getProperty("java.vm.info").startsWith("mixed mode"));
+        print(System.getProperty("sun.java.command"));
+        print(System.getProperty("java.vm.info").startsWith("mixed mode"));
     }
 
     static void theJdkLogsToStandardErrorByDefault() {
@@ -67,7 +69,7 @@ final class HostContracts {
         logged.toString(StandardCharsets.UTF_8)
                 .lines()
                 .filter(it -> it.matches("[A-Z]+: .*"))
-                .forEach(Contracts::say);
+                .forEach(Contracts::print);
     }
 
     /// The JDK documents the attributes that it does not support.
@@ -86,8 +88,8 @@ final class HostContracts {
                 }
             }
         }
-        say(types);
-        say(failures);
+        print(types);
+        print(failures);
     }
 
     static void theBeansAgreeWithTheRuntime() throws Exception {
@@ -95,15 +97,15 @@ final class HostContracts {
         long started = threads.getTotalStartedThreadCount();
         int live = threads.getThreadCount();
         var sleeper = start(() -> Thread.sleep(100));
-        say(
+        print(
                 threads.getThreadCount()
                         - live
                         + " "
                         + (threads.getTotalStartedThreadCount() - started));
-        say(threads.getThreadCount() == threads.getAllThreadIds().length);
+        print(threads.getThreadCount() == threads.getAllThreadIds().length);
         sleeper.join();
-        say(threads.getPeakThreadCount() > live && threads.getDaemonThreadCount() < live);
-        say(
+        print(threads.getPeakThreadCount() > live && threads.getDaemonThreadCount() < live);
+        print(
                 ManagementFactory.getOperatingSystemMXBean().getAvailableProcessors()
                         == Runtime.getRuntime().availableProcessors());
         long pools =
@@ -111,7 +113,7 @@ final class HostContracts {
                         .filter(pool -> pool.getType() == MemoryType.HEAP)
                         .mapToLong(pool -> pool.getUsage().getCommitted())
                         .sum();
-        say(pools == ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getCommitted());
-        say(ManagementFactory.getCompilationMXBean().getTotalCompilationTime() >= 0);
+        print(pools == ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getCommitted());
+        print(ManagementFactory.getCompilationMXBean().getTotalCompilationTime() >= 0);
     }
 }

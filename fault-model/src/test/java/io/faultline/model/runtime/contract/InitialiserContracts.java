@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
@@ -71,12 +71,12 @@ final class InitialiserContracts {
         Thread.sleep(100);
         var threads = uses.stream().map(Contracts::start).toList();
         Thread.sleep(100);
-        say(threads.stream().allMatch(Thread::isAlive));
+        print(threads.stream().allMatch(Thread::isAlive));
         first.join();
         for (var thread : threads) {
             thread.join();
         }
-        say(EVENTS.stream().sorted().toList());
+        print(EVENTS.stream().sorted().toList());
     }
 
     interface WithDefault {
@@ -99,8 +99,8 @@ final class InitialiserContracts {
         start(() -> EVENTS.add("" + WithDefault.VALUE));
         start(() -> EVENTS.add("" + WithoutDefault.VALUE));
         Thread.sleep(100);
-        say(timed(Marked::new));
-        say(timed(Implementor::new));
+        print(timed(Marked::new));
+        print(timed(Implementor::new));
     }
 
     static final class Failing {
@@ -108,13 +108,13 @@ final class InitialiserContracts {
     }
 
     static void aWaitingThreadLearnsThatTheInitialiserFailed() throws Exception {
-        var first = start(() -> say(Failing.VALUE));
+        var first = start(() -> print(Failing.VALUE));
         Thread.sleep(100);
         try {
-            say(Failing.VALUE);
+            print(Failing.VALUE);
         } catch (NoClassDefFoundError e) {
             first.join();
-            say(e.getMessage());
+            print(e.getMessage());
         }
     }
 
@@ -123,7 +123,7 @@ final class InitialiserContracts {
         static int value;
 
         static {
-            WORKER = new Thread(() -> say("worker sees " + value));
+            WORKER = new Thread(() -> print("worker sees " + value));
             WORKER.start();
             value = pause(200);
         }
@@ -141,21 +141,21 @@ final class InitialiserContracts {
             Thread.sleep(100);
             main.interrupt();
         });
-        say(Slow.read() + " " + Thread.interrupted());
+        print(Slow.read() + " " + Thread.interrupted());
         LockSupport.park();
     }
 
     static final class Locking {
         static {
             synchronized (MONITOR) {
-                say("block");
+                print("block");
             }
             register();
         }
     }
 
     private static synchronized void register() {
-        say("method");
+        print("method");
     }
 
     private static synchronized void holdClass(CountDownLatch held) {
@@ -173,20 +173,20 @@ final class InitialiserContracts {
             }
         });
         held.await();
-        say(timed(Locking::new));
+        print(timed(Locking::new));
     }
 
     static final class Waiting {
         static {
             synchronized (MONITOR) {
                 synchronized (MONITOR) {
-                    attempt(() -> say("timeout " + timed(() -> MONITOR.wait(100))));
-                    attempt(() -> say("notified " + timed(MONITOR::wait)));
+                    attempt(() -> print("timeout " + timed(() -> MONITOR.wait(100))));
+                    attempt(() -> print("notified " + timed(MONITOR::wait)));
                     attempt(MONITOR::wait);
                 }
-                say(Thread.holdsLock(MONITOR) + " " + Thread.interrupted());
+                print(Thread.holdsLock(MONITOR) + " " + Thread.interrupted());
             }
-            say(Thread.holdsLock(MONITOR));
+            print(Thread.holdsLock(MONITOR));
             attempt(MONITOR::wait);
         }
     }

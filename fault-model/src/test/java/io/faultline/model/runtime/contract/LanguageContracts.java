@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
@@ -32,7 +32,7 @@ final class LanguageContracts {
 
         @Override
         public int hashCode() {
-            say(
+            print(
                     StackWalker.getInstance()
                             .walk(it -> it.skip(1).findFirst())
                             .orElseThrow()
@@ -44,22 +44,22 @@ final class LanguageContracts {
     static void boundReferencesKeepTheTypeOfTheirReceiver() {
         var item = new Item();
         Supplier<Integer> boxed = item::hashCode;
-        say(boxed.get());
+        print(boxed.get());
         Named named = new Plain();
         IntSupplier inherited = named::hashCode;
         ToIntFunction<Named> unbound = Named::hashCode;
-        say(inherited.getAsInt() == unbound.applyAsInt(named));
+        print(inherited.getAsInt() == unbound.applyAsInt(named));
         int[] array = {};
         IntSupplier ofArray = array::hashCode;
-        say(ofArray.getAsInt() == System.identityHashCode(array));
+        print(ofArray.getAsInt() == System.identityHashCode(array));
         Supplier<Class<?>> type = item::getClass;
-        say(type.get().getSimpleName());
+        print(type.get().getSimpleName());
     }
 
     static void aNullReceiverIsNamedInTheException() {
         var nothing = (Item) System.getProperties().get("absent");
-        attempt(() -> say(nothing.hashCode()));
-        attempt(() -> say(nothing.getClass()));
+        attempt(() -> print(nothing.hashCode()));
+        attempt(() -> print(nothing.getClass()));
     }
 
     /// Calls the members that it inherits by its own name.
@@ -88,14 +88,14 @@ final class LanguageContracts {
             for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
                 names.add(type.getSimpleName());
             }
-            say(names);
+            print(names);
         }
-        say(Worker.class.getGenericSuperclass() + " " + new Worker().looksVirtual());
+        print(Worker.class.getGenericSuperclass() + " " + new Worker().looksVirtual());
         var declarers = new TreeSet<String>();
         for (var method : Worker.class.getMethods()) {
             declarers.add(method.getDeclaringClass().getName());
         }
-        say(declarers);
+        print(declarers);
         var worker = new Worker();
         Worker.class.getMethod("start").invoke(worker);
         worker.join();
@@ -108,7 +108,7 @@ final class LanguageContracts {
                         Thread.currentThread(),
                         new Worker(),
                         Thread.ofVirtual().unstarted(() -> {}))) {
-            say(virtual.isInstance(thread) + " " + virtual.isAssignableFrom(thread.getClass()));
+            print(virtual.isInstance(thread) + " " + virtual.isAssignableFrom(thread.getClass()));
         }
     }
 
@@ -117,7 +117,7 @@ final class LanguageContracts {
         private int count;
 
         synchronized int next(int divisor) {
-            say(Thread.holdsLock(this));
+            print(Thread.holdsLock(this));
             count++;
             return count / divisor;
         }
@@ -129,16 +129,16 @@ final class LanguageContracts {
 
     static void synchronizedMethodsKeepTheirMonitorAndModifier() throws Exception {
         var counter = new Counter();
-        say(counter.next(1) + " " + Thread.holdsLock(counter));
+        print(counter.next(1) + " " + Thread.holdsLock(counter));
         attempt(() -> counter.next(0));
-        say(
+        print(
                 Thread.holdsLock(counter)
                         + " "
                         + Counter.holdsClass()
                         + " "
                         + Thread.holdsLock(Counter.class));
         var method = Counter.class.getDeclaredMethod("next", int.class);
-        say(Modifier.toString(method.getModifiers()) + " " + method.getDefaultValue());
-        say(ObjectStreamClass.lookup(Counter.class).getSerialVersionUID());
+        print(Modifier.toString(method.getModifiers()) + " " + method.getDefaultValue());
+        print(ObjectStreamClass.lookup(Counter.class).getSerialVersionUID());
     }
 }

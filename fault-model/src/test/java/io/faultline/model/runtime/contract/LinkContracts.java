@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -68,11 +68,11 @@ class LinkContracts {
         }
     }
 
-    private static void sayAll(Object name, Callable<?>... calls) {
-        say(name + ": " + Arrays.stream(calls).map(LinkContracts::result).toList());
+    private static void printResults(Object name, Callable<?>... calls) {
+        print(name + ": " + Arrays.stream(calls).map(LinkContracts::result).toList());
     }
 
-    private static Path inHere(Path absolute) throws IOException {
+    private static Path relativeToWorkingDirectory(Path absolute) throws IOException {
         return Path.of("").toRealPath().relativize(absolute);
     }
 
@@ -80,7 +80,7 @@ class LinkContracts {
         createTree();
         for (var name : NAMES) {
             var path = Path.of(name);
-            sayAll(
+            printResults(
                     name,
                     () -> Files.readString(path),
                     () -> {
@@ -94,15 +94,15 @@ class LinkContracts {
                     () -> Files.isSymbolicLink(path),
                     () -> new File(name).isFile(),
                     () -> Arrays.toString(new File(name).list()),
-                    () -> inHere(path.toRealPath()),
-                    () -> inHere(Path.of(new File(name).getCanonicalPath())));
+                    () -> relativeToWorkingDirectory(path.toRealPath()),
+                    () -> relativeToWorkingDirectory(Path.of(new File(name).getCanonicalPath())));
         }
     }
 
     static void writesFollowLinksUnlessTheyAreExclusive() throws IOException {
         createTree();
         var dangling = Path.of("dangling");
-        sayAll(
+        printResults(
                 "exclusive",
                 () -> Files.writeString(dangling, "x", CREATE_NEW),
                 () -> Files.writeString(dangling, "x", CREATE, NOFOLLOW_LINKS),
@@ -118,7 +118,7 @@ class LinkContracts {
             file.write('T');
         }
         for (var name : List.of("a/missing", "a/file", "file")) {
-            say(Files.readString(Path.of(name)));
+            print(Files.readString(Path.of(name)));
         }
     }
 
@@ -126,7 +126,7 @@ class LinkContracts {
         createTree();
         var moved = link("moved", "file");
         var below = Path.of("a/moved");
-        sayAll(
+        printResults(
                 "rename",
                 () -> Files.readString(moved),
                 () -> moved.toFile().renameTo(below.toFile()),
@@ -137,7 +137,7 @@ class LinkContracts {
                 () -> Files.readSymbolicLink(Files.copy(moved, Path.of("copy"), NOFOLLOW_LINKS)),
                 () -> Files.isSymbolicLink(Files.copy(moved, Path.of("content"))),
                 () -> Files.readString(Files.createLink(Path.of("a/hard"), link("soft", "file"))));
-        sayAll(
+        printResults(
                 "delete",
                 () -> new File("absolute").delete(),
                 () -> new File("loop").delete(),
@@ -154,7 +154,7 @@ class LinkContracts {
         Files.getFileAttributeView(link, BasicFileAttributeView.class, NOFOLLOW_LINKS)
                 .setTimes(FileTime.fromMillis(2000), null, null);
         Files.setPosixFilePermissions(link, PosixFilePermissions.fromString("rw-r-----"));
-        sayAll(
+        printResults(
                 link,
                 () -> Files.readSymbolicLink(link),
                 () -> Files.readAttributes(link, BasicFileAttributes.class, NOFOLLOW_LINKS).size(),
@@ -172,7 +172,7 @@ class LinkContracts {
         for (int i = 1; i <= 41; i++) {
             link(String.valueOf(i), String.valueOf(i - 1));
         }
-        sayAll("40, 41", () -> Files.size(Path.of("40")), () -> Files.size(Path.of("41")));
+        printResults("40, 41", () -> Files.size(Path.of("40")), () -> Files.size(Path.of("41")));
     }
 
     static void anOpenDirectoryResolvesNamesEvenAfterARename() throws IOException {
@@ -185,7 +185,7 @@ class LinkContracts {
             open.move(Path.of("new"), open, Path.of("../newer"));
             var back = open.getFileAttributeView(Path.of("back"), PosixFileAttributeView.class);
             back.setPermissions(PosixFilePermissions.fromString("rw-------"));
-            sayAll(
+            printResults(
                     "open",
                     () -> Files.size(Path.of("z/newer")),
                     () -> back.readAttributes().size(),
@@ -197,7 +197,7 @@ class LinkContracts {
                     () -> open.newByteChannel(Path.of("back"), Set.of(NOFOLLOW_LINKS)));
             open.deleteFile(Path.of("back"));
             open.deleteDirectory(Path.of("../b"));
-            say(Files.exists(Path.of("z/b")) + " " + Files.exists(Path.of("file")));
+            print(Files.exists(Path.of("z/b")) + " " + Files.exists(Path.of("file")));
         }
     }
 }

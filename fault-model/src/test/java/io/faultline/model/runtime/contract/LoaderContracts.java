@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
@@ -72,14 +72,14 @@ public final class LoaderContracts {
 
     private static void loadOnThreeThreads(ClassLoader loader) throws Exception {
         var plugin = (Runnable) loader.loadClass(PREFIX + "Plugin").getConstructor().newInstance();
-        say(
+        print(
                 timed(() -> {
                     for (var thread :
                             List.of(start(plugin::run), start(plugin::run), start(plugin::run))) {
                         thread.join();
                     }
                 }));
-        say(DEFINITIONS + " definitions, parallel: " + loader.isRegisteredAsParallelCapable());
+        print(DEFINITIONS + " definitions, parallel: " + loader.isRegisteredAsParallelCapable());
     }
 
     private static void sleep() throws InterruptedException {
@@ -158,7 +158,7 @@ public final class LoaderContracts {
                     }
                 });
         Thread.sleep(100);
-        say(timed(() -> new Plugin().run()));
+        print(timed(() -> new Plugin().run()));
         holder.join();
     }
 
@@ -219,6 +219,6 @@ public final class LoaderContracts {
                     }
                 };
         var object = loader.define().getConstructor().newInstance();
-        say(object.hashCode() == System.identityHashCode(object));
+        print(object.hashCode() == System.identityHashCode(object));
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
@@ -36,7 +36,7 @@ class LockContracts {
             order.add("first");
         }
         other.join();
-        say(order);
+        print(order);
     }
 
     @SuppressWarnings("PMD.UseNotifyAllInsteadOfNotify") // It is what is tried.
@@ -47,18 +47,18 @@ class LockContracts {
                     synchronized (lock) {
                         synchronized (lock) {
                             lock.wait();
-                            say("notified, holds it " + Thread.holdsLock(lock));
+                            print("notified, holds it " + Thread.holdsLock(lock));
                         }
                     }
                 });
         Thread.sleep(50);
         synchronized (lock) {
             lock.notify();
-            say("still mine");
+            print("still mine");
         }
         waiter.join();
         attempt(lock::notify);
-        say(
+        print(
                 timed(() -> {
                     synchronized (lock) {
                         lock.wait(200);
@@ -86,12 +86,12 @@ class LockContracts {
             lock.notify();
         }
         Thread.sleep(50);
-        say(woken.availablePermits());
+        print(woken.availablePermits());
         synchronized (lock) {
             lock.notifyAll();
         }
         Thread.sleep(50);
-        say(woken.availablePermits());
+        print(woken.availablePermits());
     }
 
     static void anInterruptedWaitThrowsWithTheMonitorHeld() throws Exception {
@@ -102,7 +102,7 @@ class LockContracts {
                         try {
                             lock.wait();
                         } catch (InterruptedException e) {
-                            say("interrupted " + Thread.holdsLock(lock));
+                            print("interrupted " + Thread.holdsLock(lock));
                         }
                     }
                 });
@@ -114,8 +114,8 @@ class LockContracts {
     static void aLockBelongsToItsThread() throws Exception {
         var lock = new ReentrantLock();
         start(lock::lock).join();
-        say(lock.isLocked() + " " + lock.tryLock() + " " + lock.isHeldByCurrentThread());
-        say(timed(() -> say(lock.tryLock(200, TimeUnit.MILLISECONDS))));
+        print(lock.isLocked() + " " + lock.tryLock() + " " + lock.isHeldByCurrentThread());
+        print(timed(() -> print(lock.tryLock(200, TimeUnit.MILLISECONDS))));
         attempt(lock::unlock);
     }
 
@@ -123,11 +123,11 @@ class LockContracts {
         var lock = new ReentrantLock(true);
         lock.lock();
         lock.lock();
-        say(lock.getHoldCount());
+        print(lock.getHoldCount());
         lock.unlock();
-        start(() -> say(lock.tryLock())).join();
+        start(() -> print(lock.tryLock())).join();
         lock.unlock();
-        start(() -> say(lock.tryLock())).join();
+        start(() -> print(lock.tryLock())).join();
     }
 
     static void whoWaitsForALockCanBeInterrupted() throws Exception {
@@ -137,11 +137,11 @@ class LockContracts {
         var patient =
                 start(() -> {
                     lock.lock();
-                    say("got it, interrupted " + Thread.currentThread().isInterrupted());
+                    print("got it, interrupted " + Thread.currentThread().isInterrupted());
                     lock.unlock();
                 });
         Thread.sleep(50);
-        say(lock.getQueueLength());
+        print(lock.getQueueLength());
         interruptible.interrupt();
         patient.interrupt();
         interruptible.join();
@@ -158,7 +158,7 @@ class LockContracts {
             threads.add(
                     start(() -> {
                         lock.lock();
-                        say(number);
+                        print(number);
                         lock.unlock();
                     }));
             Thread.sleep(30);
@@ -176,12 +176,12 @@ class LockContracts {
         start(() -> {
             lock.lock();
             full.await();
-            say("full");
+            print("full");
             lock.unlock();
         });
         start(() -> {
             lock.lock();
-            say(empty.await(100, TimeUnit.MILLISECONDS));
+            print(empty.await(100, TimeUnit.MILLISECONDS));
             lock.unlock();
         });
         Thread.sleep(50);
@@ -194,7 +194,7 @@ class LockContracts {
 
     static void readersShareAndWritersDoNot() throws Exception {
         var lock = new ReentrantReadWriteLock();
-        say(
+        print(
                 timed(() -> {
                     var readers = new ArrayList<Thread>();
                     for (int i = 0; i < 5; i++) {
@@ -210,50 +210,51 @@ class LockContracts {
                     }
                 }));
         lock.readLock().lock();
-        say(lock.writeLock().tryLock() + " " + lock.getReadLockCount());
+        print(lock.writeLock().tryLock() + " " + lock.getReadLockCount());
         lock.readLock().unlock();
         lock.writeLock().lock();
         lock.readLock().lock();
         lock.writeLock().unlock();
-        say(lock.getReadLockCount() + " " + lock.isWriteLocked());
+        print(lock.getReadLockCount() + " " + lock.isWriteLocked());
     }
 
     static void aStampIsValidUntilSomeoneWrites() throws Exception {
         var lock = new StampedLock();
         long seen = lock.tryOptimisticRead();
-        say(lock.validate(seen));
+        print(lock.validate(seen));
         long written = lock.writeLock();
-        start(() -> say(timed(() -> say(lock.tryReadLock(200, TimeUnit.MILLISECONDS) != 0))))
+        start(() -> print(timed(() -> print(lock.tryReadLock(200, TimeUnit.MILLISECONDS) != 0))))
                 .join();
-        var late = start(() -> say(timed(() -> say(lock.tryWriteLock(5, TimeUnit.SECONDS) != 0))));
+        var late =
+                start(() -> print(timed(() -> print(lock.tryWriteLock(5, TimeUnit.SECONDS) != 0))));
         Thread.sleep(100);
         lock.unlockWrite(written);
         late.join();
-        say(lock.validate(seen));
+        print(lock.validate(seen));
     }
 
     static void aSemaphoreCounts() throws Exception {
         var semaphore = new Semaphore(2, true);
         semaphore.acquire(2);
-        say(semaphore.tryAcquire());
-        start(() -> say(timed(() -> semaphore.acquire())));
+        print(semaphore.tryAcquire());
+        start(() -> print(timed(() -> semaphore.acquire())));
         Thread.sleep(200);
         semaphore.release();
         Thread.sleep(100);
-        say(semaphore.availablePermits() + " " + semaphore.drainPermits());
+        print(semaphore.availablePermits() + " " + semaphore.drainPermits());
     }
 
     static void aLatchOpensOnce() throws Exception {
         var latch = new CountDownLatch(2);
-        say(latch.await(100, TimeUnit.MILLISECONDS));
+        print(latch.await(100, TimeUnit.MILLISECONDS));
         start(latch::countDown);
         start(latch::countDown);
         latch.await();
-        say(latch.getCount());
+        print(latch.getCount());
     }
 
     static void aBarrierWaitsForAllAndBreaks() throws Exception {
-        var barrier = new CyclicBarrier(3, () -> say("all are here"));
+        var barrier = new CyclicBarrier(3, () -> print("all are here"));
         for (int round = 0; round < 2; round++) {
             start(barrier::await);
             start(barrier::await);
@@ -265,14 +266,14 @@ class LockContracts {
                 barrier.await();
             } catch (BrokenBarrierException e) {
                 Thread.sleep(50);
-                say("broken");
+                print("broken");
             }
         });
         Thread.sleep(50);
         try {
             barrier.await(100, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            say("late " + barrier.isBroken());
+            print("late " + barrier.isBroken());
         }
         Thread.sleep(100);
     }
@@ -286,10 +287,10 @@ class LockContracts {
                 phaser.arriveAndDeregister();
             });
         }
-        say(phaser.arriveAndAwaitAdvance());
-        say(phaser.arriveAndAwaitAdvance());
-        say(phaser.getRegisteredParties());
-        say(phaser.arriveAndDeregister() + " " + phaser.isTerminated());
+        print(phaser.arriveAndAwaitAdvance());
+        print(phaser.arriveAndAwaitAdvance());
+        print(phaser.getRegisteredParties());
+        print(phaser.arriveAndDeregister() + " " + phaser.isTerminated());
     }
 
     static void anExchangerSwaps() throws Exception {
@@ -297,16 +298,16 @@ class LockContracts {
         var got = new String[1];
         var other = start(() -> got[0] = exchanger.exchange("from other"));
         other.join(100);
-        say("main has " + exchanger.exchange("from main"));
+        print("main has " + exchanger.exchange("from main"));
         other.join();
-        say("other has " + got[0]);
+        print("other has " + got[0]);
         attempt(() -> exchanger.exchange("nobody", 100, TimeUnit.MILLISECONDS));
     }
 
     static void locksOfOnesOwn() throws Exception {
         var mutex = new Mutex();
         mutex.acquire(1);
-        var waiter = start(() -> say(timed(() -> mutex.acquire(1))));
+        var waiter = start(() -> print(timed(() -> mutex.acquire(1))));
         Thread.sleep(200);
         mutex.release(1);
         waiter.join();

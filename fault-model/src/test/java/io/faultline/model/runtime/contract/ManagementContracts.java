@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import com.sun.management.UnixOperatingSystemMXBean;
@@ -28,21 +28,21 @@ class ManagementContracts {
         }
         Thread.sleep(50);
         var threads = new Thread[5];
-        say(group.activeCount() + " " + group.enumerate(threads));
-        say(Arrays.stream(threads, 0, 3).map(Thread::getName).sorted().toList());
+        print(group.activeCount() + " " + group.enumerate(threads));
+        print(Arrays.stream(threads, 0, 3).map(Thread::getName).sorted().toList());
         group.interrupt();
         Thread.sleep(50);
-        say(group.activeCount());
+        print(group.activeCount());
     }
 
     static void allThreadsHaveTraces() throws Exception {
         var other = start(() -> Thread.sleep(200));
         Thread.sleep(50);
         var all = Thread.getAllStackTraces();
-        say(all.containsKey(Thread.currentThread()) + " " + all.containsKey(other));
-        say(all.get(other).length > 1);
+        print(all.containsKey(Thread.currentThread()) + " " + all.containsKey(other));
+        print(all.get(other).length > 1);
         other.join();
-        say(Thread.getAllStackTraces().containsKey(other));
+        print(Thread.getAllStackTraces().containsKey(other));
     }
 
     static void threadsAreManaged() throws Exception {
@@ -60,36 +60,36 @@ class ManagementContracts {
         waiter.start();
         Thread.sleep(50);
         var info = bean.getThreadInfo(waiter.threadId());
-        say(info.getThreadName() + " " + info.getThreadState() + " " + info.isDaemon());
-        say(bean.getThreadInfo(Thread.currentThread().threadId(), 1).getStackTrace().length);
-        say(
+        print(info.getThreadName() + " " + info.getThreadState() + " " + info.isDaemon());
+        print(bean.getThreadInfo(Thread.currentThread().threadId(), 1).getStackTrace().length);
+        print(
                 Arrays.stream(bean.dumpAllThreads(false, false))
                         .filter(it -> it.getThreadName().matches("main|waiter"))
                         .map(it -> it.getThreadName() + " " + it.getThreadState())
                         .sorted(Comparator.naturalOrder())
                         .toList());
-        say(Arrays.stream(bean.getAllThreadIds()).anyMatch(id -> id == waiter.threadId()));
-        say(bean.findDeadlockedThreads() == null);
-        say(bean.getCurrentThreadCpuTime() >= 0);
+        print(Arrays.stream(bean.getAllThreadIds()).anyMatch(id -> id == waiter.threadId()));
+        print(bean.findDeadlockedThreads() == null);
+        print(bean.getCurrentThreadCpuTime() >= 0);
         waiter.join();
-        say(bean.getThreadInfo(waiter.threadId()));
+        print(bean.getThreadInfo(waiter.threadId()));
     }
 
     static void theMachineHasRoomForTheJvm() {
         var machine = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        say(machine.getTotalMemorySize() > Runtime.getRuntime().maxMemory());
-        say(machine.getFreeMemorySize() > 0);
-        say(machine.getFreeMemorySize() < machine.getTotalMemorySize());
-        say(machine.getMaxFileDescriptorCount() >= 1024);
+        print(machine.getTotalMemorySize() > Runtime.getRuntime().maxMemory());
+        print(machine.getFreeMemorySize() > 0);
+        print(machine.getFreeMemorySize() < machine.getTotalMemorySize());
+        print(machine.getMaxFileDescriptorCount() >= 1024);
     }
 
     static void nobodyTypes() throws Exception {
-        say(System.in.read() + " " + new Scanner(System.in, StandardCharsets.UTF_8).hasNext());
-        say(new FileInputStream(FileDescriptor.in).read());
-        say(new FileInputStream("/dev/stdin").readAllBytes().length);
-        say(System.console() == null);
+        print(System.in.read() + " " + new Scanner(System.in, StandardCharsets.UTF_8).hasNext());
+        print(new FileInputStream(FileDescriptor.in).read());
+        print(new FileInputStream("/dev/stdin").readAllBytes().length);
+        print(System.console() == null);
         System.setIn(new java.io.ByteArrayInputStream(new byte[] {7}));
-        say(System.in.read());
+        print(System.in.read());
     }
 
     /// By reflection, since the compiler warns of these classes.
@@ -102,10 +102,10 @@ class ManagementContracts {
                         ManagementContracts.class.getClassLoader(),
                         new Class<?>[] {handler},
                         (proxy, method, arguments) -> {
-                            say("handles " + arguments[0]);
+                            print("handles " + arguments[0]);
                             return null;
                         });
-        say(signal.getMethod("handle", signal, handler).invoke(null, usr2, mine) != null);
+        print(signal.getMethod("handle", signal, handler).invoke(null, usr2, mine) != null);
         signal.getMethod("raise", signal).invoke(null, usr2);
         Thread.sleep(100);
     }

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import com.sun.net.httpserver.HttpServer;
@@ -36,9 +36,9 @@ class NetworkContracts {
         var place = URI.create("http://localhost:" + server.getAddress().getPort());
         try (var client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(place);
-            say(client.send(request.build(), BodyHandlers.ofString()).body());
+            print(client.send(request.build(), BodyHandlers.ofString()).body());
             var urgent = request.timeout(Duration.ofMillis(100)).build();
-            say(timed(() -> attempt(() -> client.send(urgent, BodyHandlers.ofString()))));
+            print(timed(() -> attempt(() -> client.send(urgent, BodyHandlers.ofString()))));
         }
         server.stop(0);
     }
@@ -57,10 +57,10 @@ class NetworkContracts {
         var request = HttpRequest.newBuilder(place).build();
         for (int i = 0; i < 2; i++) {
             try (var client = HttpClient.newHttpClient()) {
-                say(client.send(request, BodyHandlers.ofString()).body());
+                print(client.send(request, BodyHandlers.ofString()).body());
             }
         }
-        say(SSLContext.getDefault().getProtocol());
+        print(SSLContext.getDefault().getProtocol());
         server.stop(0);
     }
 
@@ -72,7 +72,7 @@ class NetworkContracts {
             socket.send(packet);
             socket.setSoTimeout(5000);
             socket.receive(packet);
-            say(packet.getLength());
+            print(packet.getLength());
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
-import static io.faultline.model.runtime.contract.Contracts.tenths;
+import static io.faultline.model.runtime.contract.Contracts.formatTenths;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.util.List;
@@ -34,9 +34,9 @@ class PoolContracts {
                 refused++;
             }
         }
-        say(refused + " " + pool.getPoolSize() + " " + pool.getQueue().size());
+        print(refused + " " + pool.getPoolSize() + " " + pool.getQueue().size());
         pool.shutdown();
-        say(pool.awaitTermination(5, TimeUnit.SECONDS) + " " + pool.getCompletedTaskCount());
+        print(pool.awaitTermination(5, TimeUnit.SECONDS) + " " + pool.getCompletedTaskCount());
     }
 
     static void whoeverIsRefusedMayRunItself() throws Exception {
@@ -52,7 +52,7 @@ class PoolContracts {
             int tenths = i;
             pool.execute(() -> {
                 attempt(() -> Thread.sleep(100 * tenths));
-                say(tenths + " " + Thread.currentThread().getName());
+                print(tenths + " " + Thread.currentThread().getName());
             });
         }
         pool.shutdown();
@@ -66,23 +66,23 @@ class PoolContracts {
                 Thread.sleep(10_000);
             } catch (InterruptedException e) {
                 attempt(() -> Thread.sleep(50));
-                say("interrupted");
+                print("interrupted");
             }
         });
-        pool.submit(() -> say("never"));
+        pool.submit(() -> print("never"));
         Thread.sleep(50);
-        say(pool.shutdownNow().size());
-        say(pool.awaitTermination(5, TimeUnit.SECONDS));
+        print(pool.shutdownNow().size());
+        print(pool.awaitTermination(5, TimeUnit.SECONDS));
         try {
             pool.submit(() -> {});
         } catch (RejectedExecutionException e) {
-            say("refused");
+            print("refused");
         }
     }
 
     static void closeWaitsForAllTasks() throws Exception {
         var done = new AtomicInteger();
-        say(
+        print(
                 timed(() -> {
                     try (var pool = Executors.newFixedThreadPool(2)) {
                         for (int i = 0; i < 4; i++) {
@@ -93,7 +93,7 @@ class PoolContracts {
                         }
                     }
                 }));
-        say(done);
+        print(done);
     }
 
     static void invokeAllAndAny() throws Exception {
@@ -108,10 +108,10 @@ class PoolContracts {
                     Thread.sleep(10_000);
                     return "slow";
                 };
-        say(timed(() -> say(pool.invokeAny(List.of(slow, quick)))));
-        say(
+        print(timed(() -> print(pool.invokeAny(List.of(slow, quick)))));
+        print(
                 timed(() ->
-                        say(
+                        print(
                                 pool
                                         .invokeAll(List.of(quick, slow), 300, TimeUnit.MILLISECONDS)
                                         .stream()
@@ -129,7 +129,7 @@ class PoolContracts {
         try {
             failed.get();
         } catch (ExecutionException e) {
-            say(e.getCause());
+            print(e.getCause());
         }
         var slow =
                 pool.submit(() -> {
@@ -137,13 +137,13 @@ class PoolContracts {
                     return null;
                 });
         attempt(() -> slow.get(100, TimeUnit.MILLISECONDS));
-        say(slow.cancel(true) + " " + slow.isCancelled() + " " + slow.isDone());
+        print(slow.cancel(true) + " " + slow.isCancelled() + " " + slow.isDone());
         try {
             slow.get();
         } catch (CancellationException e) {
-            say("cancelled");
+            print("cancelled");
         }
-        say(pool.submit(() -> "next").get());
+        print(pool.submit(() -> "next").get());
         pool.shutdown();
     }
 
@@ -159,19 +159,19 @@ class PoolContracts {
                         task -> {
                             var thread = new Thread(task, "worker " + made.incrementAndGet());
                             thread.setUncaughtExceptionHandler(
-                                    (t, e) -> say(t.getName() + " " + e.getMessage()));
+                                    (t, e) -> print(t.getName() + " " + e.getMessage()));
                             return thread;
                         }) {
                     @Override
                     protected void afterExecute(Runnable task, Throwable thrown) {
-                        say("after " + thrown);
+                        print("after " + thrown);
                     }
                 };
         pool.execute(() -> {
             throw new IllegalStateException("oops");
         });
         Thread.sleep(100);
-        pool.execute(() -> say(Thread.currentThread().getName()));
+        pool.execute(() -> print(Thread.currentThread().getName()));
         pool.shutdown();
         pool.awaitTermination(5, TimeUnit.SECONDS);
     }
@@ -183,7 +183,7 @@ class PoolContracts {
         var rate =
                 pool.scheduleAtFixedRate(
                         () -> {
-                            say("rate " + tenths(System.nanoTime() - begin));
+                            print("rate " + formatTenths(System.nanoTime() - begin));
                             if (count.incrementAndGet() == 2) {
                                 attempt(() -> Thread.sleep(300));
                             }
@@ -196,14 +196,14 @@ class PoolContracts {
         long second = System.nanoTime();
         pool.scheduleWithFixedDelay(
                 () -> {
-                    say("delay " + tenths(System.nanoTime() - second));
+                    print("delay " + formatTenths(System.nanoTime() - second));
                     attempt(() -> Thread.sleep(100));
                 },
                 100,
                 200,
                 TimeUnit.MILLISECONDS);
         Thread.sleep(650);
-        say(pool.shutdownNow().size());
+        print(pool.shutdownNow().size());
     }
 
     static void aPeriodicTaskThatThrowsIsOver() throws Exception {
@@ -221,7 +221,7 @@ class PoolContracts {
                         TimeUnit.MILLISECONDS);
         attempt(task::get);
         Thread.sleep(100);
-        say(runs);
+        print(runs);
         pool.shutdown();
     }
 
@@ -234,7 +234,7 @@ class PoolContracts {
                 return tenths;
             });
         }
-        say(ready.take().get() + " " + ready.take().get() + " " + ready.take().get());
+        print(ready.take().get() + " " + ready.take().get() + " " + ready.take().get());
         pool.shutdown();
     }
 
@@ -260,23 +260,23 @@ class PoolContracts {
     }
 
     static void forkAndJoin() throws Exception {
-        say(new ForkJoinPool(3).invoke(new Sum(0, 100_000)));
-        say(ForkJoinPool.commonPool().submit(new Sum(0, 1000)).get());
-        say(new Sum(0, 10_000).invoke());
+        print(new ForkJoinPool(3).invoke(new Sum(0, 100_000)));
+        print(ForkJoinPool.commonPool().submit(new Sum(0, 1000)).get());
+        print(new Sum(0, 10_000).invoke());
     }
 
     static void parallelStreams() {
-        say(IntStream.range(0, 100_000).parallel().asLongStream().sum());
-        say(IntStream.range(0, 1000).parallel().boxed().filter(i -> i % 100 == 0).toList());
-        say(List.of(3, 1, 2).parallelStream().sorted().toList());
+        print(IntStream.range(0, 100_000).parallel().asLongStream().sum());
+        print(IntStream.range(0, 1000).parallel().boxed().filter(i -> i % 100 == 0).toList());
+        print(List.of(3, 1, 2).parallelStream().sorted().toList());
     }
 
     static void poolsAndTheirThreadsAreNumbered() throws Exception {
         for (int i = 0; i < 2; i++) {
             try (var pool = Executors.newFixedThreadPool(1)) {
-                say(pool.submit(() -> Thread.currentThread().getName()).get());
+                print(pool.submit(() -> Thread.currentThread().getName()).get());
             }
         }
-        say(new ForkJoinPool(1).submit(() -> Thread.currentThread().getName()).get());
+        print(new ForkJoinPool(1).submit(() -> Thread.currentThread().getName()).get());
     }
 }

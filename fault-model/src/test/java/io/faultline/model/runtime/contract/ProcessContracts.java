@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import java.io.ByteArrayOutputStream;
@@ -26,43 +26,43 @@ class ProcessContracts {
                 .addShutdownHook(
                         new Thread(() -> {
                             attempt(() -> Thread.sleep(100));
-                            say("hook");
+                            print("hook");
                         }));
-        var removed = new Thread(() -> say("never"));
+        var removed = new Thread(() -> print("never"));
         Runtime.getRuntime().addShutdownHook(removed);
-        say(Runtime.getRuntime().removeShutdownHook(removed));
+        print(Runtime.getRuntime().removeShutdownHook(removed));
         start(() -> {
             try {
                 System.exit(3);
             } finally {
-                say("never");
+                print("never");
             }
         });
         Thread.sleep(10_000);
-        say("never");
+        print("never");
     }
 
     static void aProgramEndsWithItsLastThread() {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> say("hook")));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> print("hook")));
         var daemon =
                 new Thread(() -> {
                     attempt(() -> Thread.sleep(10_000));
-                    say("never");
+                    print("never");
                 });
         daemon.setDaemon(true);
         daemon.start();
         start(() -> {
             Thread.sleep(200);
-            say("last");
+            print("last");
         });
-        say("main ends");
+        print("main ends");
     }
 
     static void haltAsksNobody() {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> say("never")));
-        say("halts");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> print("never")));
+        print("halts");
         Runtime.getRuntime().halt(1);
-        say("never");
+        print("never");
     }
 
     static void anExceptionOfMainIsPrinted() throws Exception {
@@ -76,23 +76,23 @@ class ProcessContracts {
                         "first");
         thread.start();
         thread.join();
-        say(printed.toString(StandardCharsets.UTF_8).lines().findFirst().orElse(""));
+        print(printed.toString(StandardCharsets.UTF_8).lines().findFirst().orElse(""));
     }
 
     static void propertiesBelongToTheProgram() {
-        say(System.getProperty("mine") + " " + System.setProperty("mine", "1"));
-        say(System.getProperty("mine") + " " + Integer.getInteger("mine"));
-        say(
+        print(System.getProperty("mine") + " " + System.setProperty("mine", "1"));
+        print(System.getProperty("mine") + " " + Integer.getInteger("mine"));
+        print(
                 System.getProperties().containsKey("java.version")
                         + " "
                         + System.clearProperty("mine"));
-        say(System.lineSeparator().length() + " " + System.getProperty("os.name"));
+        print(System.lineSeparator().length() + " " + System.getProperty("os.name"));
     }
 
     static void thePidStaysTheSame() {
         long pid = ProcessHandle.current().pid();
-        say(pid == ProcessHandle.current().pid() && pid > 0);
-        say(ManagementFactory.getRuntimeMXBean().getPid() == pid);
+        print(pid == ProcessHandle.current().pid() && pid > 0);
+        print(ManagementFactory.getRuntimeMXBean().getPid() == pid);
     }
 
     static void outputCanBeRedirected() {
@@ -101,7 +101,7 @@ class ProcessContracts {
         System.setOut(new PrintStream(bytes, true, StandardCharsets.UTF_8));
         System.out.print("hidden");
         System.setOut(before);
-        say("seen " + bytes);
+        print("seen " + bytes);
     }
 
     static void loggersLog() {
@@ -111,7 +111,7 @@ class ProcessContracts {
                 new Handler() {
                     @Override
                     public void publish(LogRecord entry) {
-                        say(
+                        print(
                                 entry.getLevel()
                                         + " "
                                         + entry.getMessage()
@@ -148,23 +148,23 @@ class ProcessContracts {
         var server = ManagementFactory.getPlatformMBeanServer();
         var name = new ObjectName("contract:type=Counter");
         server.registerMBean(new Counter(), name);
-        say(server.getAttribute(name, "Count"));
+        print(server.getAttribute(name, "Count"));
         try {
             server.registerMBean(new Counter(), name);
         } catch (javax.management.InstanceAlreadyExistsException e) {
-            say("exists");
+            print("exists");
         }
     }
 
     static void classesAreFoundByAllLoaders() throws Exception {
         var name = ProcessContracts.class.getName();
         var loader = Thread.currentThread().getContextClassLoader();
-        say(Class.forName(name) == ProcessContracts.class);
-        say(loader.loadClass(name) == ProcessContracts.class);
-        say(ClassLoader.getSystemClassLoader().loadClass(name) == ProcessContracts.class);
-        say(loader.getResource(name.replace('.', '/') + ".class") != null);
-        say(ServiceLoader.load(Runnable.class).findFirst().isEmpty());
-        say(ProcessContracts.class.getPackageName());
+        print(Class.forName(name) == ProcessContracts.class);
+        print(loader.loadClass(name) == ProcessContracts.class);
+        print(ClassLoader.getSystemClassLoader().loadClass(name) == ProcessContracts.class);
+        print(loader.getResource(name.replace('.', '/') + ".class") != null);
+        print(ServiceLoader.load(Runnable.class).findFirst().isEmpty());
+        print(ProcessContracts.class.getPackageName());
     }
 
     static void reflectionAndProxies() throws Throwable {
@@ -174,23 +174,23 @@ class ProcessContracts {
                                 ProcessContracts.class.getClassLoader(),
                                 new Class<?>[] {Runnable.class},
                                 (proxy, method, arguments) -> {
-                                    say(method.getName());
+                                    print(method.getName());
                                     return null;
                                 });
         runnable.run();
         long millis = (long) System.class.getMethod("currentTimeMillis").invoke(null);
-        say(Math.abs(millis - System.currentTimeMillis()) < 2000);
+        print(Math.abs(millis - System.currentTimeMillis()) < 2000);
         var nanos =
                 (long)
                         MethodHandles.lookup()
                                 .findStatic(
                                         System.class, "nanoTime", MethodType.methodType(long.class))
                                 .invoke();
-        say(Math.abs(nanos - System.nanoTime()) < 2_000_000_000L);
+        print(Math.abs(nanos - System.nanoTime()) < 2_000_000_000L);
         var thread =
                 Thread.class
                         .getConstructor(Runnable.class)
-                        .newInstance((Runnable) () -> say("made"));
+                        .newInstance((Runnable) () -> print("made"));
         thread.start();
         thread.join();
     }

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
@@ -33,74 +33,74 @@ class QueueContracts {
                         new LinkedBlockingQueue<>(1),
                         new LinkedBlockingDeque<>(1))) {
             queue.put(1);
-            say(queue.offer(2) + " " + queue.remainingCapacity());
+            print(queue.offer(2) + " " + queue.remainingCapacity());
             var took = new String[1];
             var producer = start(() -> took[0] = timed(() -> queue.put(3)));
             Thread.sleep(200);
-            say(queue.take());
+            print(queue.take());
             producer.join();
-            say(took[0]);
-            say(queue);
+            print(took[0]);
+            print(queue);
         }
     }
 
     static void anEmptyQueueMakesItsConsumerWait() throws Exception {
         var queue = new PriorityBlockingQueue<Integer>();
-        say(timed(() -> say(queue.poll(200, TimeUnit.MILLISECONDS))));
+        print(timed(() -> print(queue.poll(200, TimeUnit.MILLISECONDS))));
         start(() -> {
             Thread.sleep(100);
             queue.add(5);
         });
-        say(timed(() -> say(queue.take())));
+        print(timed(() -> print(queue.take())));
         Collections.addAll(queue, 3, 1, 2);
-        say(queue.take() + " " + queue.take() + " " + queue.take());
+        print(queue.take() + " " + queue.take() + " " + queue.take());
     }
 
     static void anInterruptedConsumerLosesNothing() throws Exception {
         var queue = new LinkedBlockingQueue<String>();
-        var consumer = start(() -> say(queue.take()));
+        var consumer = start(() -> print(queue.take()));
         Thread.sleep(50);
         consumer.interrupt();
         consumer.join();
         queue.add("kept");
-        say(queue);
+        print(queue);
     }
 
     static void hostsOfASynchronousQueueMeet() throws Exception {
         var queue = new SynchronousQueue<String>(true);
-        say(queue.offer("nobody"));
+        print(queue.offer("nobody"));
         var took = new String[1];
         var giver = start(() -> took[0] = timed(() -> queue.put("here")));
         Thread.sleep(200);
-        say(queue.take());
+        print(queue.take());
         giver.join();
-        say(took[0]);
+        print(took[0]);
     }
 
     static void aTransferEndsWhenItIsTaken() throws Exception {
         var queue = new LinkedTransferQueue<String>();
-        say(queue.tryTransfer("nobody") + " " + queue.size());
+        print(queue.tryTransfer("nobody") + " " + queue.size());
         var took = new String[1];
         var giver = start(() -> took[0] = timed(() -> queue.transfer("here")));
         Thread.sleep(200);
-        say(queue.hasWaitingConsumer() + " " + queue.take());
+        print(queue.hasWaitingConsumer() + " " + queue.take());
         giver.join();
-        say(took[0]);
+        print(took[0]);
     }
 
-    private record Due(String name, long at) implements Delayed {
+    private record Due(String name, long dueAt) implements Delayed {
         static Due in(String name, long millis) {
             return new Due(name, System.nanoTime() + millis * 1_000_000);
         }
 
         @Override
         public long getDelay(TimeUnit unit) {
-            return unit.convert(at - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return unit.convert(dueAt - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
 
         @Override
         public int compareTo(Delayed other) {
-            return Long.compare(at, ((Due) other).at);
+            return Long.compare(dueAt, ((Due) other).dueAt);
         }
     }
 
@@ -108,9 +108,9 @@ class QueueContracts {
         var queue = new DelayQueue<Due>();
         queue.add(Due.in("late", 300));
         queue.add(Due.in("early", 100));
-        say(queue.poll());
-        say(timed(() -> say(queue.take().name())));
-        say(timed(() -> say(queue.take().name())));
+        print(queue.poll());
+        print(timed(() -> print(queue.take().name())));
+        print(timed(() -> print(queue.take().name())));
     }
 
     static void aValueIsComputedOnce() throws Exception {
@@ -127,17 +127,17 @@ class QueueContracts {
                                         "key",
                                         key -> {
                                             attempt(() -> Thread.sleep(100));
-                                            say("computed");
+                                            print("computed");
                                             return "value";
                                         })));
             }
-            say(
+            print(
                     timed(() -> {
                         for (var thread : threads) {
                             thread.join();
                         }
                     }));
-            say(map);
+            print(map);
         }
     }
 
@@ -150,8 +150,8 @@ class QueueContracts {
                     out.write("abcdef".getBytes(StandardCharsets.UTF_8));
                     out.close();
                 });
-        say(timed(() -> say((char) in.read())));
-        say(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        print(timed(() -> print((char) in.read())));
+        print(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         writer.join();
     }
 }

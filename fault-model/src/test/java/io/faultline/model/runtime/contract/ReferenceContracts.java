@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.contract;
 
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 
 import java.lang.ref.Cleaner;
@@ -26,19 +26,19 @@ class ReferenceContracts {
         map.put(kept, 1);
         map.put(new Object(), 2);
         System.gc();
-        say(queue.remove(5000) == weak);
-        say(strong.refersTo(kept) + " " + (weak.get() == null) + " " + (soft.get() != null));
+        print(queue.remove(5000) == weak);
+        print(strong.refersTo(kept) + " " + (weak.get() == null) + " " + (soft.get() != null));
         for (int i = 0; i < 50 && map.size() > 1; i++) {
             Thread.sleep(100);
         }
-        say(map.values());
+        print(map.values());
         Reference.reachabilityFence(kept);
     }
 
     static void whoWaitsForGarbageIsTold() throws InterruptedException {
         var queue = new ReferenceQueue<>();
         var reference = new PhantomReference<>(new Object(), queue);
-        var waiting = start(() -> say(queue.remove() == reference));
+        var waiting = start(() -> print(queue.remove() == reference));
         Thread.sleep(100);
         System.gc();
         waiting.join();
@@ -49,8 +49,8 @@ class ReferenceContracts {
         var cleaned = new CountDownLatch(1);
         cleaner.register(new Object(), cleaned::countDown);
         System.gc();
-        say(cleaned.await(10, TimeUnit.SECONDS));
-        var early = cleaner.register(new Object(), () -> say("once"));
+        print(cleaned.await(10, TimeUnit.SECONDS));
+        var early = cleaner.register(new Object(), () -> print("once"));
         early.clean();
         early.clean();
     }

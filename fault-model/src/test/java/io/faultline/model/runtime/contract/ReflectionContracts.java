@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
 import java.io.ByteArrayInputStream;
@@ -33,30 +33,30 @@ class ReflectionContracts {
 
     static void waitingByReflectionAndHandles() throws Exception {
         var sleep = Thread.class.getMethod("sleep", long.class);
-        say(timed(() -> sleep.invoke(null, 300L)));
+        print(timed(() -> sleep.invoke(null, 300L)));
         var handle =
                 MethodHandles.lookup()
                         .findVirtual(
                                 TimeUnit.class,
                                 "sleep",
                                 MethodType.methodType(void.class, long.class));
-        say(
+        print(
                 timed(() -> {
                     try {
                         handle.invoke(TimeUnit.MILLISECONDS, 200L);
                     } catch (Throwable e) {
-                        say(e);
+                        print(e);
                     }
                 }));
     }
 
     static void threadsByReferencesAndHandles() throws Exception {
         Function<Runnable, Thread> made = Thread::new;
-        var thread = made.apply(() -> say("one " + Thread.currentThread().isVirtual()));
+        var thread = made.apply(() -> print("one " + Thread.currentThread().isVirtual()));
         thread.start();
         thread.join();
         ThreadFactory factory = Thread::new;
-        var other = factory.newThread(() -> say("two"));
+        var other = factory.newThread(() -> print("two"));
         other.start();
         other.join();
         var start =
@@ -66,12 +66,12 @@ class ReflectionContracts {
                                 "startVirtualThread",
                                 MethodType.methodType(Thread.class, Runnable.class));
         try {
-            ((Thread) start.invoke((Runnable) () -> say("three"))).join();
+            ((Thread) start.invoke((Runnable) () -> print("three"))).join();
         } catch (Throwable e) {
-            say(e);
+            print(e);
         }
-        say(made.apply(() -> {}).getClass() + " " + (thread.getClass() == Thread.class));
-        say(Thread.class.getDeclaredConstructor().newInstance().isAlive());
+        print(made.apply(() -> {}).getClass() + " " + (thread.getClass() == Thread.class));
+        print(Thread.class.getDeclaredConstructor().newInstance().isAlive());
     }
 
     static void clocksByReferences() throws Exception {
@@ -80,29 +80,29 @@ class ReflectionContracts {
         long begin = nanos.getAsLong();
         var before = now.get();
         Thread.sleep(200);
-        say(Contracts.tenths(nanos.getAsLong() - begin));
-        say(Contracts.tenths(java.time.Duration.between(before, now.get()).toNanos()));
+        print(Contracts.formatTenths(nanos.getAsLong() - begin));
+        print(Contracts.formatTenths(java.time.Duration.between(before, now.get()).toNanos()));
     }
 
     static void executorsByReferences() throws Exception {
         Function<Executor, CompletableFuture<String>> task =
                 it -> CompletableFuture.supplyAsync(() -> "done", it);
-        say(task.apply(Runnable::run).get() + " " + task.apply(Thread::startVirtualThread).get());
+        print(task.apply(Runnable::run).get() + " " + task.apply(Thread::startVirtualThread).get());
     }
 
     static void fieldsByHandlesAndUpdaters() throws Exception {
         VarHandle counter =
                 MethodHandles.lookup()
                         .findStaticVarHandle(ReflectionContracts.class, "count", int.class);
-        say((int) counter.getAndAdd(5) + " " + count);
+        print((int) counter.getAndAdd(5) + " " + count);
         var updater =
                 AtomicReferenceFieldUpdater.newUpdater(
                         ReflectionContracts.class, String.class, "name");
         var object = new ReflectionContracts();
-        say(updater.compareAndSet(object, "before", "after") + " " + object.name);
+        print(updater.compareAndSet(object, "before", "after") + " " + object.name);
         var field = ReflectionContracts.class.getDeclaredField("count");
         field.setInt(null, 9);
-        say(count);
+        print(count);
     }
 
     /// What can be sent.
@@ -121,7 +121,7 @@ class ReflectionContracts {
         }
         try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
             var read = (Parcel) in.readObject();
-            say(read + " " + (read.colour == Colour.RED));
+            print(read + " " + (read.colour == Colour.RED));
         }
     }
 
@@ -135,7 +135,7 @@ class ReflectionContracts {
                 seen.add(String.valueOf(e.getMessage()));
             }
         }
-        say(seen.contains("Index 1 out of bounds for length 0"));
+        print(seen.contains("Index 1 out of bounds for length 0"));
         attempt(() -> Class.forName("no.such.Thing"));
     }
 }

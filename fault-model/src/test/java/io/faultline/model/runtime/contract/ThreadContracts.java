@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.contract;
 
 import static io.faultline.model.runtime.contract.Contracts.attempt;
-import static io.faultline.model.runtime.contract.Contracts.say;
+import static io.faultline.model.runtime.contract.Contracts.print;
 import static io.faultline.model.runtime.contract.Contracts.start;
 import static io.faultline.model.runtime.contract.Contracts.timed;
 
@@ -18,9 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 class ThreadContracts {
 
     static void sleepsByUnits() throws Exception {
-        say(timed(() -> TimeUnit.MILLISECONDS.sleep(300)));
-        say(timed(() -> Thread.sleep(Duration.ofMillis(200))));
-        say(timed(() -> Thread.sleep(0)));
+        print(timed(() -> TimeUnit.MILLISECONDS.sleep(300)));
+        print(timed(() -> Thread.sleep(Duration.ofMillis(200))));
+        print(timed(() -> Thread.sleep(0)));
     }
 
     static void aSleepThatIsInterruptedEndsAndForgetsIt() throws Exception {
@@ -29,34 +29,34 @@ class ThreadContracts {
                     try {
                         Thread.sleep(10_000);
                     } catch (InterruptedException e) {
-                        say(e.getMessage() + " " + Thread.currentThread().isInterrupted());
+                        print(e.getMessage() + " " + Thread.currentThread().isInterrupted());
                     }
                 });
         Thread.sleep(100);
         sleeper.interrupt();
-        say(timed(sleeper::join));
+        print(timed(sleeper::join));
     }
 
     static void anInterruptBeforeASleepEndsItAtOnce() throws Exception {
         Thread.currentThread().interrupt();
-        say(timed(() -> attempt(() -> Thread.sleep(1000))));
-        say(Thread.interrupted());
+        print(timed(() -> attempt(() -> Thread.sleep(1000))));
+        print(Thread.interrupted());
     }
 
     static void parkingTakesOnePermitOnly() throws Exception {
         LockSupport.unpark(Thread.currentThread());
         LockSupport.unpark(Thread.currentThread());
-        say(timed(LockSupport::park));
-        say(timed(() -> LockSupport.parkNanos(200_000_000)));
+        print(timed(LockSupport::park));
+        print(timed(() -> LockSupport.parkNanos(200_000_000)));
     }
 
     static void anInterruptEndsAParkAndStays() throws Exception {
         var parked =
                 start(() -> {
                     LockSupport.park();
-                    say(Thread.currentThread().isInterrupted());
+                    print(Thread.currentThread().isInterrupted());
                     LockSupport.park();
-                    say(Thread.interrupted());
+                    print(Thread.interrupted());
                 });
         Thread.sleep(100);
         parked.interrupt();
@@ -65,10 +65,10 @@ class ThreadContracts {
 
     static void joinWaitsForSoLong() throws Exception {
         var thread = start(() -> Thread.sleep(300));
-        say(timed(() -> thread.join(100)));
-        say(thread.isAlive());
-        say(thread.join(Duration.ofSeconds(5)));
-        say(thread.getState());
+        print(timed(() -> thread.join(100)));
+        print(thread.isAlive());
+        print(thread.join(Duration.ofSeconds(5)));
+        print(thread.getState());
     }
 
     static void statesOfAThread() throws Exception {
@@ -81,41 +81,41 @@ class ThreadContracts {
                         attempt(() -> Thread.sleep(100));
                     }
                 });
-        say(thread.getState());
+        print(thread.getState());
         synchronized (lock) {
             thread.start();
             Thread.sleep(100);
-            say(thread.getState());
+            print(thread.getState());
         }
         Thread.sleep(100);
-        say(thread.getState());
+        print(thread.getState());
         synchronized (lock) {
             lock.notifyAll();
         }
         Thread.sleep(100);
-        say(thread.getState());
+        print(thread.getState());
         synchronized (lock) {
             lock.notifyAll();
         }
         Thread.sleep(50);
-        say(thread.getState());
+        print(thread.getState());
         thread.join();
-        say(thread.getState());
+        print(thread.getState());
     }
 
     @SuppressWarnings("PMD.AvoidThreadGroup") // It is what is tried.
     static void namesNumbersAndGroups() throws Exception {
-        say(Thread.currentThread().getName() + " " + Thread.currentThread().getPriority());
-        var first = new Thread(() -> say(Thread.currentThread().getName()));
+        print(Thread.currentThread().getName() + " " + Thread.currentThread().getPriority());
+        var first = new Thread(() -> print(Thread.currentThread().getName()));
         first.start();
         first.join();
-        say(new Thread().getName());
-        say(new Thread("mine").getName() + " " + new Thread("mine").isDaemon());
-        say(Thread.currentThread().getThreadGroup().getName());
+        print(new Thread().getName());
+        print(new Thread("mine").getName() + " " + new Thread("mine").isDaemon());
+        print(Thread.currentThread().getThreadGroup().getName());
         var group = new ThreadGroup("workers");
         group.setMaxPriority(3);
         var member = new Thread(group, () -> {});
-        say(
+        print(
                 member.getThreadGroup().getName()
                         + " "
                         + member.getPriority()
@@ -126,7 +126,7 @@ class ThreadContracts {
     static void aDaemonIsInheritedAndCannotChangeLater() throws Exception {
         var daemon =
                 new Thread(() -> {
-                    say(new Thread().isDaemon());
+                    print(new Thread().isDaemon());
                     attempt(() -> Thread.currentThread().setDaemon(false));
                 });
         daemon.setDaemon(true);
@@ -142,7 +142,8 @@ class ThreadContracts {
 
     @SuppressWarnings("PMD.AvoidThreadGroup") // It is what is tried.
     static void whatNothingCatchesGoesToTheNearestHandler() throws Exception {
-        Thread.setDefaultUncaughtExceptionHandler((thread, e) -> say("default " + e.getMessage()));
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, e) -> print("default " + e.getMessage()));
         var plain =
                 new Thread(() -> {
                     throw new IllegalStateException("one");
@@ -153,14 +154,14 @@ class ThreadContracts {
                 new Thread(() -> {
                     throw new IllegalStateException("two");
                 });
-        own.setUncaughtExceptionHandler((thread, e) -> say("own " + e.getMessage()));
+        own.setUncaughtExceptionHandler((thread, e) -> print("own " + e.getMessage()));
         own.start();
         own.join();
         var group =
                 new ThreadGroup("group") {
                     @Override
                     public void uncaughtException(Thread thread, Throwable e) {
-                        say("group " + e.getMessage());
+                        print("group " + e.getMessage());
                     }
                 };
         var member =
@@ -180,25 +181,25 @@ class ThreadContracts {
         inherited.set("main");
         start(
                         () -> {
-                            say(local.get() + " " + inherited.get());
+                            print(local.get() + " " + inherited.get());
                             inherited.set("child");
                         })
                 .join();
-        say(local.get() + " " + inherited.get());
+        print(local.get() + " " + inherited.get());
         local.remove();
-        say(local.get());
+        print(local.get());
     }
 
     static void scopedValuesAreBoundWhereTheyAreCalled() throws Exception {
         var name = ScopedValue.<String>newInstance();
         ScopedValue.where(name, "outer")
                 .run(() -> {
-                    say(name.get());
-                    ScopedValue.where(name, "inner").run(() -> say(name.get()));
-                    say(name.get());
-                    attempt(() -> start(() -> say(name.isBound())).join());
+                    print(name.get());
+                    ScopedValue.where(name, "inner").run(() -> print(name.get()));
+                    print(name.get());
+                    attempt(() -> start(() -> print(name.isBound())).join());
                 });
-        say(name.isBound());
+        print(name.isBound());
     }
 
     @SuppressWarnings("PMD.AvoidThreadGroup") // It is what is tried.
@@ -206,8 +207,8 @@ class ThreadContracts {
         var thread =
                 Thread.ofVirtual()
                         .name("v")
-                        .unstarted(() -> say(Thread.currentThread().isVirtual()));
-        say(
+                        .unstarted(() -> print(Thread.currentThread().isVirtual()));
+        print(
                 thread.isDaemon()
                         + " "
                         + thread.getPriority()
@@ -216,7 +217,7 @@ class ThreadContracts {
         thread.start();
         thread.join();
         var slept = new AtomicInteger();
-        say(
+        print(
                 timed(() -> {
                     try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
                         for (int i = 0; i < 1000; i++) {
@@ -227,14 +228,14 @@ class ThreadContracts {
                         }
                     }
                 }));
-        say(slept);
+        print(slept);
     }
 
     static void buildersNameAndCount() throws Exception {
         var factory = Thread.ofPlatform().name("worker-", 5).daemon().priority(3).factory();
         for (int i = 0; i < 2; i++) {
             var thread = factory.newThread(() -> {});
-            say(thread.getName() + " " + thread.isDaemon() + " " + thread.getPriority());
+            print(thread.getName() + " " + thread.isDaemon() + " " + thread.getPriority());
         }
     }
 
@@ -246,8 +247,8 @@ class ThreadContracts {
                 new TimerTask() {
                     @Override
                     public void run() {
-                        say(
-                                Contracts.tenths(System.nanoTime() - begin)
+                        print(
+                                Contracts.formatTenths(System.nanoTime() - begin)
                                         + " "
                                         + Thread.currentThread().getName());
                         done.countDown();
@@ -268,7 +269,7 @@ class ThreadContracts {
 
     static void aTimerWhoseTaskThrowsIsOver() throws Exception {
         Thread.setDefaultUncaughtExceptionHandler(
-                (thread, e) -> say(thread.getName() + " " + e.getMessage()));
+                (thread, e) -> print(thread.getName() + " " + e.getMessage()));
         var timer = new Timer("clock");
         timer.schedule(
                 new TimerTask() {
@@ -297,11 +298,11 @@ class ThreadContracts {
             flag[0] = true;
             raised.set(1);
         });
-        say(
+        print(
                 timed(() -> {
                     while (raised.get() == 0) {}
                 }));
-        say(flag[0]);
+        print(flag[0]);
     }
 
     static void aLoopThatOnlyWaitsForTheClockGoesOn() throws Exception {
@@ -316,11 +317,11 @@ class ThreadContracts {
         while (System.nanoTime() < end) {
             Thread.onSpinWait();
         }
-        say(others);
+        print(others);
     }
 
     static void anInitialiserMayWaitForAnotherThread() throws Exception {
-        say(timed(() -> say(Slow.VALUE)));
+        print(timed(() -> print(Slow.VALUE)));
     }
 
     private static final class Slow {
@@ -345,9 +346,9 @@ class ThreadContracts {
     static void holdsLockAndStackTraces() {
         var lock = new Object();
         synchronized (lock) {
-            say(Thread.holdsLock(lock));
+            print(Thread.holdsLock(lock));
         }
-        say(Thread.holdsLock(lock));
-        say(Thread.currentThread().getStackTrace()[1].getMethodName());
+        print(Thread.holdsLock(lock));
+        print(Thread.currentThread().getStackTrace()[1].getMethodName());
     }
 }

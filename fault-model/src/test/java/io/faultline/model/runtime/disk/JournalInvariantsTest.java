@@ -18,19 +18,19 @@ class JournalInvariantsTest {
     void anEntryWithAnEarlierTimeDoesNotBecomeDurableBeforeItsPredecessor() {
         long first = journal.addResize(5, FILE);
         journal.addResize(4, FILE);
-        journal.storeUntil(5);
+        journal.persistUntil(5);
 
         var outcome = journal.powerOff(new RandomStreams(1).stream("disk"), true);
 
-        assertThat(outcome.failure().firstLost()).isEqualTo(first);
+        assertThat(outcome.failure().firstLostSequence()).isEqualTo(first);
     }
 
     @Test
     void anFsyncCannotCoverAFutureChange() {
         long order = journal.addResize(5, FILE);
-        journal.synced(FILE, Disk.SyncMode.FULL, order);
+        journal.onFsync(FILE, Disk.SyncMode.FULL, order);
 
-        assertThatThrownBy(() -> journal.synced(FILE, Disk.SyncMode.FULL, order + 1))
+        assertThatThrownBy(() -> journal.onFsync(FILE, Disk.SyncMode.FULL, order + 1))
                 .hasMessageContaining("changes that have happened");
     }
 }

@@ -18,12 +18,13 @@ import java.util.Optional;
 class ConnectionResetTest {
 
     private static final ConnectionReset FAULT = new ConnectionReset(SECOND, Optional.empty());
-    private static final String BROKEN = "SocketException";
+    private static final String SOCKET_EXCEPTION = "SocketException";
 
     @Test
     void aClientThatKeepsItsConnectionNeverRecovers() {
         var run = EchoClient.run(KEEPS_CONNECTION).during(6000, 7000, FAULT).until(21_000);
-        assertThat(printed(run)).containsExactly(OK, BROKEN, BROKEN, BROKEN);
+        assertThat(printed(run))
+                .containsExactly(OK, SOCKET_EXCEPTION, SOCKET_EXCEPTION, SOCKET_EXCEPTION);
         assertThat(run.brief(ConnectionFailed.class))
                 .containsExactly(
                         "6000 ConnectionFailed n1 n0 7000 RESET",
@@ -33,13 +34,13 @@ class ConnectionResetTest {
     @Test
     void aClientThatReconnectsRecoversDuringTheFault() {
         var run = EchoClient.run().during(6000, 60_000, FAULT).until(21_000);
-        assertThat(printed(run)).containsExactly(OK, BROKEN, OK, OK);
+        assertThat(printed(run)).containsExactly(OK, SOCKET_EXCEPTION, OK, OK);
     }
 
     @Test
     void theFaultResetsALaterConnectionOnlyWhileItIsActive() {
         assertThat(printed(EchoClient.run().during(0, 6000, FAULT).until(11_000)))
-                .containsExactly(BROKEN, OK);
+                .containsExactly(SOCKET_EXCEPTION, OK);
         assertThat(printed(EchoClient.run().during(0, 4000, FAULT).until(11_000)))
                 .containsExactly(OK, OK);
     }

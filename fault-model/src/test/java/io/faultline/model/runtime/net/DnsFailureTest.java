@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 class DnsFailureTest {
 
     private static final DnsFailure FAULT = new DnsFailure(SECOND);
-    private static final String UNKNOWN = "UnknownHostException";
+    private static final String UNKNOWN_HOST = "UnknownHostException";
 
     @Test
     void aClientThatKeepsAFailedLookupNeverRecovers() {
         var run = EchoClient.run(RESOLVES_ONCE).during(0, 6000, FAULT).until(60_000);
-        assertThat(printed(run)).containsOnly(UNKNOWN);
+        assertThat(printed(run)).containsOnly(UNKNOWN_HOST);
     }
 
     @Test
     void aClientThatResolvesAgainRecoversWhenTheJdkForgetsTheFailure() {
         var run = EchoClient.run().during(0, 6000, FAULT).until(26_000);
-        assertThat(printed(run)).startsWith(UNKNOWN, UNKNOWN).endsWith(OK, OK);
+        assertThat(printed(run)).startsWith(UNKNOWN_HOST, UNKNOWN_HOST).endsWith(OK, OK);
     }
 
     @Test

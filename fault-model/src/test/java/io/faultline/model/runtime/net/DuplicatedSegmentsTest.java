@@ -32,30 +32,30 @@ class DuplicatedSegmentsTest {
                                     Selector.NOBODY,
                                     Selector.NOBODY));
 
-    private long events() {
+    private long eventCount() {
         return lan.run().simulation().executed();
     }
 
     /// Lets time pass in small steps, so that a storm fails the test before it fills the heap.
-    private void pass(long millis) {
+    private void advanceTime(long millis) {
         for (long passed = 0; passed < millis; passed += 100) {
-            lan.pass(100);
-            assertThat(events()).isLessThan(10_000);
+            lan.advanceTime(100);
+            assertThat(eventCount()).isLessThan(10_000);
         }
     }
 
     private void assertFallsSilent() {
-        pass(200_000);
-        long before = events();
-        pass(100_000);
-        assertThat(events()).isEqualTo(before);
+        advanceTime(200_000);
+        long before = eventCount();
+        advanceTime(100_000);
+        assertThat(eventCount()).isEqualTo(before);
     }
 
-    private void converse(TcpCalls[] ends, int rounds) {
+    private void exchangeMessages(TcpCalls[] ends, int rounds) {
         for (int round = 0; round < rounds; round++) {
             for (int from = 0; from < 2; from++) {
                 lan.write(ends[from], "x");
-                pass(100);
+                advanceTime(100);
                 assertThat(lan.read(ends[1 - from])).isEqualTo("x");
             }
         }
@@ -63,7 +63,7 @@ class DuplicatedSegmentsTest {
 
     @Test
     void lateAcknowledgementsCauseNoStorm() {
-        converse(lan.connection(), 75);
+        exchangeMessages(lan.connection(), 75);
         assertFallsSilent();
     }
 
@@ -72,12 +72,12 @@ class DuplicatedSegmentsTest {
         var listener = lan.listener(1);
         for (int i = 0; i < 10; i++) {
             var client = lan.connect(0, 1);
-            pass(100);
+            advanceTime(100);
             var server = listener.accept();
-            converse(new TcpCalls[] {client, server}, 1);
+            exchangeMessages(new TcpCalls[] {client, server}, 1);
             if (i % 2 == 0) {
                 lan.write(client, "never read, so the server resets");
-                pass(100);
+                advanceTime(100);
             }
             lan.now(server::close);
             lan.now(client::close);
@@ -89,7 +89,7 @@ class DuplicatedSegmentsTest {
     void aDuplicateFinAfterAnOrderlyCloseIsNoError() {
         var ends = lan.connection();
         lan.now(() -> ends[0].shutdown(false, true));
-        pass(100);
+        advanceTime(100);
         lan.now(ends[1]::close);
         assertFallsSilent();
         assertThat(lan.read(ends[0])).isEqualTo("end");
@@ -109,19 +109,19 @@ class DuplicatedSegmentsTest {
                 lan.now(() -> end.setOption(option.level.number, option.option, 1));
             }
         }
-        converse(ends, 10);
-        pass(60_000);
-        converse(ends, 1);
+        exchangeMessages(ends, 10);
+        advanceTime(60_000);
+        exchangeMessages(ends, 1);
     }
 
     @Test
     void windowProbesCauseNoStorm() {
         var ends = lan.connection();
         int written = lan.write(ends[0], "x".repeat(80_000));
-        assertThat(written).isGreaterThan(TcpReceiver.INITIAL);
-        pass(60_000);
+        assertThat(written).isGreaterThan(TcpReceiver.INITIAL_BUFFER_SIZE);
+        advanceTime(60_000);
         int read = lan.read(ends[1]).length();
-        pass(1000);
+        advanceTime(1000);
         assertThat(read + lan.read(ends[1]).length()).isEqualTo(written);
         assertFallsSilent();
     }
@@ -132,7 +132,7 @@ class DuplicatedSegmentsTest {
         var closed = new Address(lan.machine(1).address(), Lan.PORT);
         for (int i = 0; i < 50; i++) {
             lan.now(() -> socket.send(new byte[1], 0, 1, closed));
-            pass(100);
+            advanceTime(100);
         }
         assertFallsSilent();
     }

@@ -18,33 +18,36 @@ import java.util.Optional;
 
 class IdleTimeoutTest {
 
-    private static IdleTimeout after(int seconds) {
+    private static IdleTimeout idleTimeout(int seconds) {
         return new IdleTimeout(SECOND, Duration.ofSeconds(seconds), Optional.empty());
     }
 
     @Test
     void aClientWithoutKeepaliveHangsEvenAfterTheFault() {
-        var run = EchoClient.run(NO_TIMEOUT).during(6000, 9000, after(3)).until(600_000);
+        var run = EchoClient.run(NO_TIMEOUT).during(6000, 9000, idleTimeout(3)).until(600_000);
         assertThat(printed(run)).containsExactly(OK);
         assertThat(run.count(FaultTookEffect.class)).isOne();
     }
 
     @Test
     void keepaliveProbesKeepTheConnection() {
-        var run = EchoClient.run(NO_TIMEOUT, KEEPALIVE).during(0, 60_000, after(3)).until(21_000);
+        var run =
+                EchoClient.run(NO_TIMEOUT, KEEPALIVE)
+                        .during(0, 60_000, idleTimeout(3))
+                        .until(21_000);
         assertThat(printed(run)).containsExactly(OK, OK, OK, OK);
         assertThat(run.count(FaultTookEffect.class)).isZero();
     }
 
     @Test
     void aConnectionThatExpiresOnlyAfterTheFaultIsKept() {
-        var run = EchoClient.run(NO_TIMEOUT).during(6000, 7000, after(3)).until(21_000);
+        var run = EchoClient.run(NO_TIMEOUT).during(6000, 7000, idleTimeout(3)).until(21_000);
         assertThat(printed(run)).containsExactly(OK, OK, OK, OK);
     }
 
     @Test
     void aNewConnectionWorks() {
-        var run = EchoClient.run().during(0, 60_000, after(3)).until(17_000);
+        var run = EchoClient.run().during(0, 60_000, idleTimeout(3)).until(17_000);
         assertThat(printed(run)).containsExactly(OK, "timeout", OK);
     }
 }

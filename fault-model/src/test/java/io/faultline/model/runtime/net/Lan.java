@@ -22,7 +22,7 @@ final class Lan {
 
     private final TestRun run;
     private final List<NetworkStack> machines = new ArrayList<>();
-    private NameService names;
+    private NameService nameService;
     private long now;
 
     Lan(int machines, Distribution latency, double loss) {
@@ -35,8 +35,8 @@ final class Lan {
         run.simulation()
                 .within(() -> {
                     var nodes = run.world().members();
-                    names = new NameService(nodes, run.world().network());
-                    nodes.forEach(node -> this.machines.add(names.stack(node)));
+                    nameService = new NameService(nodes, run.world().network());
+                    nodes.forEach(node -> this.machines.add(nameService.stack(node)));
                 });
     }
 
@@ -56,13 +56,13 @@ final class Lan {
     }
 
     /// Has it observed when so much is received in a row.
-    Lan observing(Bytes... sizes) {
-        names.observe(List.of(sizes));
+    Lan observeReceivedSizes(Bytes... sizes) {
+        nameService.observeReceivedSizes(List.of(sizes));
         return this;
     }
 
     /// Has so much time pass.
-    Lan pass(long millis) {
+    Lan advanceTime(long millis) {
         now += millis;
         run.until(now);
         return this;
@@ -112,8 +112,8 @@ final class Lan {
     TcpCalls[] connection() {
         var listener = listener(1);
         var client = connect(0, 1);
-        while (listener.ready() == 0) {
-            pass(1);
+        while (listener.readyEvents() == 0) {
+            advanceTime(1);
         }
         return new TcpCalls[] {client, listener.accept()};
     }

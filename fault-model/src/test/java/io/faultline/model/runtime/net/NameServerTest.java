@@ -170,7 +170,7 @@ class NameServerTest {
         var socket = lan.machine(0).udp();
         var bytes = HexFormat.of().parseHex(query.replace(" ", ""));
         lan.now(() -> socket.send(bytes, 0, bytes.length, new Address(NameServer.ADDRESS, 53)));
-        lan.pass(1);
+        lan.advanceTime(1);
         var received = new byte[512];
         int length = Math.max(0, socket.read(received, 0, received.length));
         assertThat(HexFormat.of().formatHex(received, 0, length))

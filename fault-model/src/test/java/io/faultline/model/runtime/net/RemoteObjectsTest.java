@@ -67,7 +67,7 @@ class RemoteObjectsTest {
         }
     }
 
-    private static TestRun counting() {
+    private static TestRun runCounter() {
         return run(program("n0", CounterServer.class), program("n1", CounterClient.class))
                 .during(1500, 2000, new Kill(FIRST))
                 .until(5000);
@@ -75,9 +75,9 @@ class RemoteObjectsTest {
 
     @Test
     void remoteObjectsBelongToTheirProcessAndRunsRepeat() {
-        var first = counting();
+        var first = runCounter();
         assertThat(printed(first)).hasSize(3).startsWith("1 2", "1");
-        assertThat(counting().simulation().fingerprint())
+        assertThat(runCounter().simulation().fingerprint())
                 .isEqualTo(first.simulation().fingerprint());
     }
 
@@ -104,7 +104,7 @@ class RemoteObjectsTest {
 
     @TempDir private Path folder;
 
-    private TestRun monitored(String directory, String passwordFile, String password)
+    private TestRun runWithJmx(String directory, String passwordFile, String password)
             throws IOException {
         var root = Files.createDirectory(folder.resolve(directory));
         Files.writeString(root.resolve("passwords"), "admin secret\n");
@@ -123,22 +123,22 @@ class RemoteObjectsTest {
 
     @Test
     void theJmxPortOfThePropertiesIsReachableAndKeepsNoProcessAlive() throws IOException {
-        var first = monitored("first", "passwords", "secret");
+        var first = runWithJmx("first", "passwords", "secret");
         assertThat(printed(first)).containsExactly("true");
         assertThat(first.trace().all(ProgramExited.class).map(ProgramExited::code))
                 .containsExactly(0, 0);
-        assertThat(monitored("second", "passwords", "secret").simulation().fingerprint())
+        assertThat(runWithJmx("second", "passwords", "secret").simulation().fingerprint())
                 .isEqualTo(first.simulation().fingerprint());
     }
 
     @Test
     void theJmxAgentChecksPasswords() throws IOException {
-        assertThat(printed(monitored("root", "passwords", "wrong"))).containsExactly("denied");
+        assertThat(printed(runWithJmx("root", "passwords", "wrong"))).containsExactly("denied");
     }
 
     @Test
     void aMisconfiguredJmxAgentEndsTheProcessWithTheReason() throws IOException {
-        assertThat(printed(monitored("root", "missing", "secret")).getFirst())
+        assertThat(printed(runWithJmx("root", "missing", "secret")).getFirst())
                 .endsWith("the JMX agent cannot start: Password file not found: missing");
     }
 }

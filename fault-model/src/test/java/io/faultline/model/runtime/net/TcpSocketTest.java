@@ -50,7 +50,7 @@ class TcpSocketTest {
         return new NetworkSplit(List.of(List.of(new NodeId("n" + machine))), false, List.of());
     }
 
-    private static Isolation oneWay(int machine, Direction direction) {
+    private static Isolation oneWayIsolation(int machine, Direction direction) {
         return new Isolation(Selector.of(new NodeId("n" + machine)), direction, List.of());
     }
 
@@ -59,12 +59,12 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10);
         lan.listener(1);
         var client = lan.connect(0, 1);
-        lan.pass(19);
-        assertThat(client.ready()).isZero();
-        assertThat(lan.now(client::connected)).isEqualTo(-EAGAIN);
-        lan.pass(1);
-        assertThat(client.ready()).isEqualTo(OUT);
-        assertThat(lan.now(client::connected)).isZero();
+        lan.advanceTime(19);
+        assertThat(client.readyEvents()).isZero();
+        assertThat(lan.now(client::connectResult)).isEqualTo(-EAGAIN);
+        lan.advanceTime(1);
+        assertThat(client.readyEvents()).isEqualTo(OUT);
+        assertThat(lan.now(client::connectResult)).isZero();
     }
 
     @Test
@@ -73,23 +73,23 @@ class TcpSocketTest {
         var ends = lan.connection();
         assertThat(lan.read(ends[1])).isEqualTo("" + -EAGAIN);
         lan.write(ends[0], "ping");
-        lan.pass(10);
-        assertThat(ends[1].ready()).isEqualTo(IN | OUT);
+        lan.advanceTime(10);
+        assertThat(ends[1].readyEvents()).isEqualTo(IN | OUT);
         assertThat(lan.read(ends[1])).isEqualTo("ping");
         lan.write(ends[1], "pong");
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[0])).isEqualTo("pong");
-        assertThat(ends[0].remote()).isEqualTo(ends[1].local());
-        assertThat(ends[1].remote()).isEqualTo(ends[0].local());
+        assertThat(ends[0].remoteAddress()).isEqualTo(ends[1].localAddress());
+        assertThat(ends[1].remoteAddress()).isEqualTo(ends[0].localAddress());
     }
 
     @Test
     void connectingToAPortWithoutAListenerIsRefused() {
         var lan = Lan.of(2, 10);
         var client = lan.connect(0, 1);
-        lan.pass(20);
-        assertThat(client.ready() & (IN | OUT | HANGUP)).isEqualTo(IN | OUT | HANGUP);
-        assertThat(lan.now(client::connected)).isEqualTo(-ECONNREFUSED);
+        lan.advanceTime(20);
+        assertThat(client.readyEvents() & (IN | OUT | HANGUP)).isEqualTo(IN | OUT | HANGUP);
+        assertThat(lan.now(client::connectResult)).isEqualTo(-ECONNREFUSED);
     }
 
     /// `tcp_syn_retries`: 1 + 2 + 4 + 8 + 16 + 32 + 64 s.
@@ -98,12 +98,12 @@ class TcpSocketTest {
         var lan =
                 Lan.of(2, 10)
                         .during(0, 1_000_000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
-        lan.pass(1);
+        lan.advanceTime(1);
         var client = lan.connect(0, 1);
-        lan.pass(126_999);
-        assertThat(client.ready()).isZero();
-        lan.pass(1);
-        assertThat(lan.now(client::connected)).isEqualTo(-ETIMEDOUT);
+        lan.advanceTime(126_999);
+        assertThat(client.readyEvents()).isZero();
+        lan.advanceTime(1);
+        assertThat(lan.now(client::connectResult)).isEqualTo(-ETIMEDOUT);
     }
 
     /// Lost are, among others, whole flights and acknowledgements.
@@ -131,7 +131,7 @@ class TcpSocketTest {
             int from = written;
             int more = Math.min(sent.length - from, 1 + from % 10_000);
             written += more == 0 ? 0 : Math.max(0, lan.now(() -> ends[0].write(sent, from, more)));
-            lan.pass(7);
+            lan.advanceTime(7);
             int to = read;
             read += Math.max(0, lan.now(() -> ends[1].read(received, to, received.length - to)));
         }
@@ -144,11 +144,11 @@ class TcpSocketTest {
     void dataSentDuringASplitArrivesWithTheFirstRetransmissionAfterIt() {
         var lan = Lan.of(2, 10).during(1000, 2000, cutOff(1));
         var ends = lan.connection();
-        lan.pass(1000 - lan.now());
+        lan.advanceTime(1000 - lan.now());
         lan.write(ends[0], "late");
-        lan.pass(1549);
+        lan.advanceTime(1549);
         assertThat(lan.read(ends[1])).isEqualTo("" + -EAGAIN);
-        lan.pass(1);
+        lan.advanceTime(1);
         assertThat(lan.read(ends[1])).isEqualTo("late");
     }
 
@@ -156,9 +156,9 @@ class TcpSocketTest {
     void anIdleConnectionSurvivesALongSplit() {
         var lan = Lan.of(2, 10).during(1000, 10_000_000, cutOff(1));
         var ends = lan.connection();
-        lan.pass(10_000_100);
+        lan.advanceTime(10_000_100);
         lan.write(ends[0], "still here");
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[1])).isEqualTo("still here");
     }
 
@@ -167,11 +167,11 @@ class TcpSocketTest {
     void unacknowledgedDataTimesOutTheConnectionAfterAboutFifteenMinutes() {
         var lan = Lan.of(2, 0).during(1000, 10_000_000, cutOff(1));
         var ends = lan.connection();
-        lan.pass(1000 - lan.now());
+        lan.advanceTime(1000 - lan.now());
         lan.write(ends[0], "lost");
-        lan.pass(QUARTER_HOUR - 1);
+        lan.advanceTime(QUARTER_HOUR - 1);
         assertThat(lan.read(ends[0])).isEqualTo("" + -EAGAIN);
-        lan.pass(1);
+        lan.advanceTime(1);
         assertThat(lan.read(ends[0])).isEqualTo("" + -ETIMEDOUT);
         assertThat(lan.read(ends[0])).isEqualTo("end");
         assertThat(lan.write(ends[0], "more")).isEqualTo(-EPIPE);
@@ -180,13 +180,13 @@ class TcpSocketTest {
 
     @Test
     void aSenderThatReceivesNoAcksTimesOutAlthoughItsDataArrives() {
-        var lan = Lan.of(2, 0).during(1000, 10_000_000, oneWay(0, Direction.IN));
+        var lan = Lan.of(2, 0).during(1000, 10_000_000, oneWayIsolation(0, Direction.IN));
         var ends = lan.connection();
-        lan.pass(1000 - lan.now());
+        lan.advanceTime(1000 - lan.now());
         lan.write(ends[0], "one way");
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[1])).isEqualTo("one way");
-        lan.pass(QUARTER_HOUR);
+        lan.advanceTime(QUARTER_HOUR);
         assertThat(lan.read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
 
@@ -196,13 +196,13 @@ class TcpSocketTest {
         var ends = lan.connection();
         lan.write(ends[0], "all");
         lan.now(() -> ends[0].shutdown(false, true));
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[1])).isEqualTo("all");
         assertThat(lan.read(ends[1])).isEqualTo("end");
         assertThat(lan.write(ends[0], "more")).isEqualTo(-EPIPE);
         lan.write(ends[1], "answer");
         lan.now(ends[1]::close);
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[0])).isEqualTo("answer");
         assertThat(lan.read(ends[0])).isEqualTo("end");
     }
@@ -212,10 +212,10 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         lan.now(ends[1]::close);
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[0])).isEqualTo("end");
         assertThat(lan.write(ends[0], "first")).isEqualTo(5);
-        lan.pass(20);
+        lan.advanceTime(20);
         assertThat(lan.write(ends[0], "second")).isEqualTo(-EPIPE);
     }
 
@@ -224,9 +224,9 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         lan.write(ends[0], "unread");
-        lan.pass(10);
+        lan.advanceTime(10);
         lan.now(ends[1]::close);
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(lan.read(ends[0])).isEqualTo("" + -ECONNRESET);
     }
 
@@ -236,13 +236,13 @@ class TcpSocketTest {
                 Lan.of(2, 10)
                         .during(1000, 5000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
         var ends = lan.connection();
-        lan.pass(1000 - lan.now());
+        lan.advanceTime(1000 - lan.now());
         lan.machine(1).powerOff();
-        lan.pass(3000);
+        lan.advanceTime(3000);
         assertThat(lan.read(ends[0])).isEqualTo("" + -EAGAIN);
-        lan.pass(2000);
+        lan.advanceTime(2000);
         lan.write(ends[0], "anybody?");
-        lan.pass(20);
+        lan.advanceTime(20);
         assertThat(lan.read(ends[0])).isEqualTo("" + -ECONNRESET);
     }
 
@@ -256,9 +256,9 @@ class TcpSocketTest {
                         SocketOption.SO_KEEPALIVE.level.number,
                         SocketOption.SO_KEEPALIVE.option,
                         1));
-        lan.pass(7_200_000 + 9 * 75_000 - lan.now());
+        lan.advanceTime(7_200_000 + 9 * 75_000 - lan.now());
         assertThat(lan.read(ends[0])).isEqualTo("" + -EAGAIN);
-        lan.pass(100);
+        lan.advanceTime(100);
         assertThat(lan.read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
 
@@ -277,9 +277,9 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10).during(500, 100_000_000, cutOff(1));
         var ends = lan.connection();
         keepAliveEverySecond(lan, ends[0]);
-        lan.pass(600).write(ends[0], "request");
-        assertThat(lan.pass(900_000).read(ends[0])).isEqualTo("" + -EAGAIN);
-        assertThat(lan.pass(150_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
+        lan.advanceTime(600).write(ends[0], "request");
+        assertThat(lan.advanceTime(900_000).read(ends[0])).isEqualTo("" + -EAGAIN);
+        assertThat(lan.advanceTime(150_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
 
     @Test
@@ -288,15 +288,15 @@ class TcpSocketTest {
         var ends = lan.connection();
         keepAliveEverySecond(lan, ends[0]);
         lan.write(ends[0], "request");
-        assertThat(lan.pass(11_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
+        assertThat(lan.advanceTime(11_000).read(ends[0])).isEqualTo("" + -ETIMEDOUT);
     }
 
     @Test
     void keepAliveCanBeEnabledAfterALongSilence() {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
-        keepAliveEverySecond(lan.pass(60_000), ends[0]);
-        assertThat(lan.pass(60_000).read(ends[0])).isEqualTo("" + -EAGAIN);
+        keepAliveEverySecond(lan.advanceTime(60_000), ends[0]);
+        assertThat(lan.advanceTime(60_000).read(ends[0])).isEqualTo("" + -EAGAIN);
     }
 
     @Test
@@ -307,20 +307,20 @@ class TcpSocketTest {
         int written = 0;
         for (int i = 0; i < 1000; i++) {
             written += Math.max(0, lan.now(() -> Lan.write(ends[0], block)));
-            lan.pass(5);
+            lan.advanceTime(5);
         }
         assertThat(written).isBetween(65_536 + 87_040, 400_000);
-        assertThat(ends[0].ready()).isZero();
+        assertThat(ends[0].readyEvents()).isZero();
         assertThat(lan.now(() -> Lan.write(ends[0], block))).isEqualTo(-EAGAIN);
-        lan.pass(
+        lan.advanceTime(
                 3_600_000); // The other answers that there is no room, and so the connection lasts.
         int read = 0;
         while (read < written && lan.now() < 8_000_000) {
             read += Math.max(0, lan.now(() -> ends[1].read(block, 0, block.length)));
-            lan.pass(5);
+            lan.advanceTime(5);
         }
         assertThat(read).isEqualTo(written);
-        assertThat(ends[0].ready()).isEqualTo(OUT);
+        assertThat(ends[0].readyEvents()).isEqualTo(OUT);
     }
 
     @Test
@@ -331,12 +331,12 @@ class TcpSocketTest {
         var clients = new ArrayList<TcpCalls>();
         for (int i = 0; i < 3; i++) {
             clients.add(lan.connect(0, 1));
-            lan.pass(100);
+            lan.advanceTime(100);
         }
-        assertThat(clients).extracting(TcpCalls::ready).containsExactly(OUT, OUT, 0);
-        assertThat(listener.accept().remote()).isEqualTo(clients.getFirst().local());
-        lan.pass(1000); // The third asks again.
-        assertThat(clients.getLast().ready()).isEqualTo(OUT);
+        assertThat(clients).extracting(TcpCalls::readyEvents).containsExactly(OUT, OUT, 0);
+        assertThat(listener.accept().remoteAddress()).isEqualTo(clients.getFirst().localAddress());
+        lan.advanceTime(1000); // The third asks again.
+        assertThat(clients.getLast().readyEvents()).isEqualTo(OUT);
     }
 
     @Test
@@ -358,19 +358,19 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10);
         var listener = lan.listener(1);
         var client = lan.connect(0, 1);
-        lan.pass(30);
+        lan.advanceTime(30);
         lan.now(listener.accept()::close);
-        lan.pass(20);
+        lan.advanceTime(20);
         lan.now(client::close);
         lan.now(listener::close);
-        lan.pass(20);
+        lan.advanceTime(20);
         assertThat(lan.machine(1).tcp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         var shares = lan.machine(1).tcp();
         shares.setOption(
                 SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
         assertThat(shares.bind(Address.ANY, Lan.PORT)).isZero();
         shares.close();
-        lan.pass(60_000);
+        lan.advanceTime(60_000);
         assertThat(lan.machine(1).tcp().bind(Address.ANY, Lan.PORT)).isZero();
     }
 
@@ -383,9 +383,9 @@ class TcpSocketTest {
         var outside = lan.connect(0, 1);
         var inside = lan.machine(1).tcp();
         lan.now(() -> inside.connect(Address.LOOPBACK, Lan.PORT));
-        lan.pass(20);
-        assertThat(lan.now(outside::connected)).isEqualTo(-ECONNREFUSED);
-        assertThat(lan.now(inside::connected)).isZero();
+        lan.advanceTime(20);
+        assertThat(lan.now(outside::connectResult)).isEqualTo(-ECONNREFUSED);
+        assertThat(lan.now(inside::connectResult)).isZero();
     }
 
     /// The head goes at once. The body waits for its acknowledgement, and that waits 40 ms for an
@@ -414,11 +414,11 @@ class TcpSocketTest {
     void theTraceAggregatesTrafficButRecordsEachLossAndFailure() {
         var lan = Lan.of(2, 10).during(2000, 2005, cutOff(1));
         var ends = lan.connection();
-        lan.pass(2000 - lan.now());
+        lan.advanceTime(2000 - lan.now());
         lan.write(ends[0], "lost");
-        lan.pass(1000);
+        lan.advanceTime(1000);
         lan.now(ends[1]::close); // It has not read anything.
-        lan.pass(1000);
+        lan.advanceTime(1000);
         assertThat(lan.run().brief(SocketObserved.class::isInstance))
                 .containsExactly(
                         "1000 MessagesArrived TCP n0 n1 2 10",
@@ -434,18 +434,18 @@ class TcpSocketTest {
     /// What an end receives counts from the last time that it has sent something itself.
     @Test
     void eachConfiguredByteThresholdIsRecordedOncePerMessage() {
-        var lan = Lan.of(2, 10).observing(new Bytes(3_000), new Bytes(1_000));
+        var lan = Lan.of(2, 10).observeReceivedSizes(new Bytes(3_000), new Bytes(1_000));
         var ends = lan.connection();
         for (int size : new int[] {999, 1_000, 2_500}) {
             lan.now(() -> Lan.write(ends[0], new byte[size]));
-            lan.pass(100);
+            lan.advanceTime(100);
             lan.write(ends[1], "got it");
-            lan.pass(100);
+            lan.advanceTime(100);
         }
         long begin = lan.now();
         for (int i = 0; i < 4; i++) {
             lan.now(() -> Lan.write(ends[0], new byte[1_000]));
-            lan.pass(100);
+            lan.advanceTime(100);
         }
         assertThat(lan.run().brief(BytesReceived.class))
                 .extracting(line -> line.substring(line.indexOf(' ') + 1))
@@ -466,7 +466,7 @@ class TcpSocketTest {
         long read = 0;
         while (read < 5_000_000) {
             lan.now(() -> Lan.write(ends[0], block));
-            lan.pass(5);
+            lan.advanceTime(5);
             read += Math.max(0, lan.now(() -> ends[1].read(block, 0, block.length)));
         }
         return read * 1000.0 / (lan.now() - begin);
@@ -488,13 +488,13 @@ class TcpSocketTest {
             for (int got = 0;
                     got < 8;
                     got += Math.max(0, lan.now(() -> ends[1].read(new byte[8], 0, 8)))) {
-                lan.pass(1);
+                lan.advanceTime(1);
             }
             lan.write(ends[1], "answer");
-            lan.pass(10);
+            lan.advanceTime(10);
             lan.read(ends[0]);
             took = lan.now() - began;
-            lan.pass(1000);
+            lan.advanceTime(1000);
         }
         return took;
     }

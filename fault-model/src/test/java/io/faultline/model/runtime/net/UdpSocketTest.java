@@ -24,7 +24,7 @@ import java.util.List;
 /// Datagrams arrive once, or not at all, in any order.
 class UdpSocketTest {
 
-    private static UdpCalls bound(Lan lan, int machine) {
+    private static UdpCalls boundSocket(Lan lan, int machine) {
         var socket = lan.machine(machine).udp();
         assertThat(socket.bind(Address.ANY, Lan.PORT)).isZero();
         return socket;
@@ -51,45 +51,45 @@ class UdpSocketTest {
     @Test
     void aReceiverCanReplyToTheSourceAddressOfADatagram() {
         var lan = Lan.of(2, 10);
-        var server = bound(lan, 1);
+        var server = boundSocket(lan, 1);
         var client = lan.machine(0).udp();
         assertThat(send(lan, client, 1, 7)).isOne();
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(received(server)).containsExactly(7);
-        assertThat(server.sender())
-                .isEqualTo(new Address(lan.machine(0).address(), client.local().port()));
-        lan.now(() -> server.send(new byte[] {8}, 0, 1, server.sender()));
-        lan.pass(10);
+        assertThat(server.lastSender())
+                .isEqualTo(new Address(lan.machine(0).address(), client.localAddress().port()));
+        lan.now(() -> server.send(new byte[] {8}, 0, 1, server.lastSender()));
+        lan.advanceTime(10);
         assertThat(received(client)).containsExactly(8);
     }
 
     @Test
     void closingASocketFromBeforeAPowerFailureDoesNotFreeAReboundPort() {
         var lan = Lan.of(1, 10);
-        var old = bound(lan, 0);
+        var old = boundSocket(lan, 0);
         lan.machine(0).powerOff();
-        var next = bound(lan, 0);
+        var next = boundSocket(lan, 0);
         lan.now(() -> {
             old.close();
             return 0;
         });
         assertThat(lan.machine(0).udp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         next.close();
-        bound(lan, 0);
+        boundSocket(lan, 0);
     }
 
     @Test
     void datagramsAreDroppedAtTheLossRateAndNeverRetransmitted() {
         var lan = new Lan(2, new Constant(1e6), 0.2);
-        var server = bound(lan, 1);
+        var server = boundSocket(lan, 1);
         var client = lan.machine(0).udp();
         int arrived = 0;
         for (int i = 0; i < 2000; i++) {
             send(lan, client, 1, 0);
-            lan.pass(1);
+            lan.advanceTime(1);
             arrived += received(server).size();
         }
-        lan.pass(10_000);
+        lan.advanceTime(10_000);
         assertThat(received(server)).isEmpty();
         assertThat(arrived / 2000.0).isCloseTo(0.8, within(0.03)); // three standard deviations
     }
@@ -97,12 +97,12 @@ class UdpSocketTest {
     @Test
     void datagramsCanBeReordered() {
         var lan = new Lan(2, new Uniform(1e6, 50e6), 0);
-        var server = bound(lan, 1);
+        var server = boundSocket(lan, 1);
         var client = lan.machine(0).udp();
         for (int i = 0; i < 10; i++) {
             send(lan, client, 1, i);
         }
-        lan.pass(50);
+        lan.advanceTime(50);
         assertThat(received(server))
                 .containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5, 6, 7, 8, 9)
                 .isNotEqualTo(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
@@ -113,12 +113,12 @@ class UdpSocketTest {
         var lan = Lan.of(2, 10);
         var client = lan.machine(0).udp();
         send(lan, client, 1, 0);
-        lan.pass(20);
+        lan.advanceTime(20);
         assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-EAGAIN);
         client.connect(lan.machine(1).address(), Lan.PORT);
         lan.now(() -> client.write(new byte[1], 0, 1));
-        lan.pass(20);
-        assertThat(client.ready() & SocketCalls.ERROR).isNotZero();
+        lan.advanceTime(20);
+        assertThat(client.readyEvents() & SocketCalls.ERROR).isNotZero();
         assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-ECONNREFUSED);
         assertThat(client.read(new byte[1], 0, 1)).isEqualTo(-EAGAIN);
     }
@@ -126,11 +126,11 @@ class UdpSocketTest {
     @Test
     void aConnectedSocketReceivesOnlyFromItsPeer() {
         var lan = Lan.of(3, 10);
-        var server = bound(lan, 0);
+        var server = boundSocket(lan, 0);
         server.connect(lan.machine(1).address(), Lan.PORT);
-        send(lan, bound(lan, 1), 0, 1);
-        send(lan, bound(lan, 2), 0, 2);
-        lan.pass(10);
+        send(lan, boundSocket(lan, 1), 0, 1);
+        send(lan, boundSocket(lan, 2), 0, 2);
+        lan.advanceTime(10);
         assertThat(received(server)).containsExactly(1);
     }
 
@@ -138,13 +138,13 @@ class UdpSocketTest {
     @Test
     void datagramsAreDroppedWhenTheReceiveBufferIsFull() {
         var lan = Lan.of(2, 10);
-        var server = bound(lan, 1);
+        var server = boundSocket(lan, 1);
         var client = lan.machine(0).udp();
         var address = new Address(lan.machine(1).address(), Lan.PORT);
         for (int i = 0; i < 300; i++) {
             lan.now(() -> client.send(new byte[1000], 0, 1000, address));
         }
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(received(server)).hasSize(212_992 / 1512);
     }
 
@@ -162,24 +162,24 @@ class UdpSocketTest {
     void aMulticastReachesOnlyTheMembersOfItsGroup() {
         var lan = Lan.of(3, 10);
         var group = new Address(230 << 24 | 1, Lan.PORT);
-        var sender = bound(lan, 0);
-        var member = bound(lan, 1);
-        var other = bound(lan, 2);
-        assertThat(sender.join(group.host(), true)).isZero();
-        assertThat(member.join(group.host(), true)).isZero();
+        var sender = boundSocket(lan, 0);
+        var member = boundSocket(lan, 1);
+        var other = boundSocket(lan, 2);
+        assertThat(sender.setMulticastMembership(group.host(), true)).isZero();
+        assertThat(member.setMulticastMembership(group.host(), true)).isZero();
         lan.now(() -> sender.send(new byte[] {7}, 0, 1, group));
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(received(sender)).containsExactly(7);
         assertThat(received(member)).containsExactly(7);
         assertThat(received(other)).isEmpty();
 
-        member.join(group.host(), false);
+        member.setMulticastMembership(group.host(), false);
         sender.setOption(
                 SocketOption.IP_MULTICAST_LOOP.level.number,
                 SocketOption.IP_MULTICAST_LOOP.option,
                 0);
         lan.now(() -> sender.send(new byte[] {8}, 0, 1, group));
-        lan.pass(10);
+        lan.advanceTime(10);
         assertThat(received(sender)).isEmpty();
         assertThat(received(member)).isEmpty();
     }
@@ -187,9 +187,9 @@ class UdpSocketTest {
     @Test
     void aPortBelongsToOneSocketUntilThatIsClosed() {
         var lan = Lan.of(1, 0);
-        var first = bound(lan, 0);
+        var first = boundSocket(lan, 0);
         assertThat(lan.machine(0).udp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         first.close();
-        bound(lan, 0);
+        boundSocket(lan, 0);
     }
 }

@@ -62,7 +62,7 @@ final class CallForms {
     /// The receiver, if there is one, and the parameters.
     private final List<Class<?>> operands = new ArrayList<>();
 
-    private final Class<?> result;
+    private final Class<?> resultType;
     private final Map<String, String> forms = new LinkedHashMap<>();
 
     CallForms(Member member) {
@@ -75,7 +75,7 @@ final class CallForms {
         if (member instanceof Executable executable) {
             operands.addAll(List.of(executable.getParameterTypes()));
         }
-        result =
+        resultType =
                 switch (member) {
                     case Field field -> field.getType();
                     case Method method -> method.getReturnType();
@@ -117,12 +117,13 @@ final class CallForms {
     }
 
     private void add(String form, String call) {
-        forms.put(form, result == void.class ? call + "; return null;" : "return " + call + ";");
+        forms.put(
+                form, resultType == void.class ? call + "; return null;" : "return " + call + ";");
     }
 
     private void addFieldForms() {
         var lookup =
-                "(%s.class, \"%s\", %s.class)".formatted(owner, member.getName(), name(result));
+                "(%s.class, \"%s\", %s.class)".formatted(owner, member.getName(), name(resultType));
         var field = "%s.class.getField(\"%s\")".formatted(owner, member.getName());
         add(DIRECT, owner + "." + member.getName());
         add("reflection", field + ".get(null)");
@@ -158,7 +159,7 @@ final class CallForms {
         boolean constructs = member instanceof Constructor;
         var type =
                 "MethodType.methodType(%s.class, %s)"
-                        .formatted(constructs ? "void" : name(result), classes());
+                        .formatted(constructs ? "void" : name(resultType), classes());
         var named = "\"" + member.getName() + "\", ";
         var handle =
                 "LOOKUP.find%s(%s.class, %s%s)"
@@ -176,7 +177,7 @@ final class CallForms {
         var invoke = constructs ? ".newInstance(" : hasReceiver ? ".invoke(a0, " : ".invoke(null, ";
         add("reflection", "FormProbe.check(" + reflected + ", MEMBER)" + invoke + arguments + ")");
         add("handle", "FormProbe.check(" + handle + ", MEMBER).invoke" + all);
-        var exact = result == void.class ? "" : "(" + name(result) + ") ";
+        var exact = resultType == void.class ? "" : "(" + name(resultType) + ") ";
         add("exact handle", exact + handle + ".invokeExact" + all);
         add(
                 "unreflected handle",
@@ -199,7 +200,7 @@ final class CallForms {
     }
 
     /// The declaring class, name and descriptor, which every form must reveal.
-    private String identity() {
+    private String memberIdentity() {
         if (!(member instanceof Executable executable)) {
             return member.getName();
         }
@@ -208,11 +209,12 @@ final class CallForms {
                 + "."
                 + (constructs ? "<init>" : member.getName())
                 + MethodType.methodType(
-                                constructs ? void.class : result, executable.getParameterTypes())
+                                constructs ? void.class : resultType,
+                                executable.getParameterTypes())
                         .descriptorString();
     }
 
-    private static String sample(Class<?> type) {
+    private static String sampleExpression(Class<?> type) {
         var sample = SAMPLES.get(name(type));
         if (sample == null) {
             throw new IllegalStateException("CallForms.SAMPLES needs a value of " + name(type));
@@ -224,7 +226,10 @@ final class CallForms {
     String source(String className) {
         var variables = new StringBuilder();
         for (int i = 0; i < operands.size(); i++) {
-            var value = MONITOR_METHODS.contains(member.getName()) ? LOCK : sample(operands.get(i));
+            var value =
+                    MONITOR_METHODS.contains(member.getName())
+                            ? LOCK
+                            : sampleExpression(operands.get(i));
             if (i == 0 && hasReceiver) {
                 variables.append("var narrow = ").append(value).append(";\n");
                 value = "narrow";
@@ -240,7 +245,7 @@ final class CallForms {
                                 List.of("Bare", ""))
                         .map(it ->
                                 "interface %s { %s call(%s) throws Throwable; }"
-                                        .formatted(it.get(0), name(result), it.get(1)));
+                                        .formatted(it.get(0), name(resultType), it.get(1)));
         return """
         import io.faultline.model.runtime.patch.FormProbe;
         import java.lang.invoke.*;
@@ -265,7 +270,7 @@ final class CallForms {
         """
                 .formatted(
                         className,
-                        identity(),
+                        memberIdentity(),
                         signatures.collect(Collectors.joining("\n")),
                         variables,
                         LOCK,

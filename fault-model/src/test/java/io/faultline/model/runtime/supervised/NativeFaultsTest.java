@@ -58,7 +58,7 @@ class NativeFaultsTest {
     }
 
     /// What a file holds after a fault, with several seeds.
-    private Set<String> contents(String write, Fault fault) {
+    private Set<String> contentsAfterFault(String write, Fault fault) {
         var found = new TreeSet<String>();
         var launch = launch("echo old > f; sync; " + write, "echo $(< f)", FileTemplate.EMPTY);
         for (int seed = 1; seed <= 6; seed++) {
@@ -69,7 +69,7 @@ class NativeFaultsTest {
 
     @Test
     void aPowerFailureCanLoseAnUnsyncedWrite() {
-        assertThat(contents("echo new 1<> f", POWER_FAILURE)).contains("old");
+        assertThat(contentsAfterFault("echo new 1<> f", POWER_FAILURE)).contains("old");
     }
 
     @ParameterizedTest
@@ -80,12 +80,12 @@ class NativeFaultsTest {
                 "echo new | dd of=f oflag=dsync conv=notrunc status=none"
             })
     void aPowerFailureKeepsASyncedWrite(String write) {
-        assertThat(contents(write, POWER_FAILURE)).containsExactly("new");
+        assertThat(contentsAfterFault(write, POWER_FAILURE)).containsExactly("new");
     }
 
     @Test
     void aKillKeepsAnUnsyncedWrite() {
-        assertThat(contents("echo new 1<> f", new Kill(HOST))).containsExactly("new");
+        assertThat(contentsAfterFault("echo new 1<> f", new Kill(HOST))).containsExactly("new");
     }
 
     @Test

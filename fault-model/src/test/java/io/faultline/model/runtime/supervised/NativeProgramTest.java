@@ -30,7 +30,7 @@ import java.util.Locale;
 
 /// Unmodified Linux programs run in virtual time, and the seed decides everything that they see.
 class NativeProgramTest {
-    private static final String RACE =
+    private static final String RACE_SCRIPT =
             "for i in 1 2 3 4 5 6; do (head -c 8 /dev/urandom | od -An -tx1; echo $i $RANDOM) &"
                     + " done; wait; date +%N; mktemp; ls -li /tmp";
 
@@ -61,16 +61,16 @@ class NativeProgramTest {
 
     @Test
     void theSameSeedGivesTheSameSystemCallsAndAnotherSeedDoesNot() {
-        var first = traced(1);
+        var first = tracedRun(1);
 
         assertThat(first.trace().all(SystemCallReturned.class)).hasSizeGreaterThan(500);
-        assertThat(traced(1).simulation().fingerprint())
+        assertThat(tracedRun(1).simulation().fingerprint())
                 .isEqualTo(first.simulation().fingerprint());
-        assertThat(printed(traced(2))).isNotEqualTo(printed(first));
+        assertThat(printed(tracedRun(2))).isNotEqualTo(printed(first));
     }
 
-    private TestRun traced(long seed) {
-        return finish(ShellRun.of(place, seed, RACE).with(NativeSpec::traceCalls));
+    private TestRun tracedRun(long seed) {
+        return finish(ShellRun.of(place, seed, RACE_SCRIPT).with(NativeSpec::traceCalls));
     }
 
     @ParameterizedTest

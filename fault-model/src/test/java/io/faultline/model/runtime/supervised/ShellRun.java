@@ -32,7 +32,7 @@ final class ShellRun {
 
     /// Skips the test where the supervisor cannot run, unless the build requires it.
     static void assumeSupervisor() {
-        Supervisor.obstacle()
+        Supervisor.unsupportedReason()
                 .ifPresent(why -> {
                     if (Boolean.getBoolean("servers.required")) {
                         throw new AssertionError(why);

@@ -26,7 +26,7 @@ class RequestReaderTest {
         }
     }
 
-    private static String postgres(char type, String body) {
+    private static String postgresMessage(char type, String body) {
         return type + "\0\0\0" + (char) (body.length() + 4) + body;
     }
 
@@ -35,7 +35,7 @@ class RequestReaderTest {
     void anHttpRequestLastsUntilTheResponse(int chunk) {
         read("POST /v1/orders/17?x=1 HTTP/1.1\r\nHost: a\r\n\r\n", chunk);
         read("the body", chunk);
-        reader.wrote((byte) 'H');
+        reader.onWrite((byte) 'H');
         read("GET /health?deep HTTP/1.1\r\n\r\n", chunk);
 
         assertThat(requests)
@@ -57,14 +57,14 @@ class RequestReaderTest {
     @ValueSource(ints = {1, 4, 4096})
     void aPreparedStatementOfPostgresKeepsItsText(int chunk) {
         read("\0\0\0\10\4\322\26/", chunk);
-        reader.wrote((byte) 'N');
+        reader.onWrite((byte) 'N');
         read("\0\0\0\11\0\3\0\0\0", chunk);
         read(
-                postgres('P', "s\0select a1\n  from t where b = $1\0")
-                        + postgres('B', "\0s\0")
-                        + postgres('B', "\0s\0"),
+                postgresMessage('P', "s\0select a1\n  from t where b = $1\0")
+                        + postgresMessage('B', "\0s\0")
+                        + postgresMessage('B', "\0s\0"),
                 chunk);
-        read(postgres('Q', "delete from t where b = 'x'\0"), chunk);
+        read(postgresMessage('Q', "delete from t where b = 'x'\0"), chunk);
 
         assertThat(requests)
                 .extracting(ServedRequest::kind)
@@ -78,7 +78,7 @@ class RequestReaderTest {
     void anEncryptedConnectionHasOneRequestForEachTurn() {
         read("\0\0\0\10\4\322\26/", 8);
         for (int i = 0; i < 2; i++) {
-            reader.wrote((byte) 'S');
+            reader.onWrite((byte) 'S');
             read("\27\3\3\177\377 secret", 5);
         }
 
@@ -87,7 +87,7 @@ class RequestReaderTest {
 
     @Test
     void aQueryOfMySqlIsReadAfterItsHeader() {
-        reader.wrote((byte) 1);
+        reader.onWrite((byte) 1);
         read("\11\0\0\0\3select 1", 4);
 
         assertThat(requests).containsExactly(new ServedRequest("select 1", "select"));
@@ -112,7 +112,7 @@ class RequestReaderTest {
 
         assertThat(
                         Stream.of("/orders", "post /orders", "POST", "GET", "/order/")
-                                .map(request::match))
+                                .map(request::matchLength))
                 .containsExactly(12, 12, 4, -1, -1);
     }
 }

@@ -17,7 +17,7 @@ public final class Amd64 implements Architecture {
     private static final int ARCH_SET_CPUID = 0x1012;
 
     /// The size of a signal frame on a processor with AVX-512 and AMX.
-    private static final long SIGNAL_FRAME = 11_952;
+    private static final long SIGNAL_FRAME_SIZE = 11_952;
 
     @Override
     public Names names() {
@@ -44,11 +44,11 @@ public final class Amd64 implements Architecture {
                 new StatLayout(144, 16, 24, 28),
                 12,
                 3,
-                SIGNAL_FRAME);
+                SIGNAL_FRAME_SIZE);
     }
 
     @Override
-    public int number(SystemCall call) {
+    public int callNumber(SystemCall call) {
         return CallNumbers.of(call);
     }
 
@@ -74,7 +74,7 @@ public final class Amd64 implements Architecture {
     }
 
     @Override
-    public Processor examine(Map<String, String> cpuinfo, Caller self) {
+    public Processor detectProcessor(Map<String, String> cpuinfo, Caller self) {
         // Allowing the instruction changes nothing, but fails unless it could be forbidden.
         boolean canTrap = self.call(SystemCall.ARCH_PRCTL, ARCH_SET_CPUID, 1) == 0;
         var flags = List.of(cpuinfo.getOrDefault("flags", "").split(" "));
@@ -89,13 +89,13 @@ public final class Amd64 implements Architecture {
     }
 
     @Override
-    public long capabilities(long real) {
-        return Cpuid.BASIC_FEATURES;
+    public long guestHwcap(long real) {
+        return Cpuid.LEAF_1_EDX_FEATURES;
     }
 
     /// The trap of `rdtsc` survives `execve`, but that of `cpuid` does not.
     @Override
-    public long confineProgram(Caller guest, Processor processor) {
+    public long restoreTraps(Caller guest, Processor processor) {
         return processor.fixed().isPresent()
                 ? guest.call(SystemCall.ARCH_PRCTL, ARCH_SET_CPUID, 0)
                 : 0;

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /// user_regs_struct`).
 final class Amd64Registers implements Registers {
     /// How many 64-bit words they have.
-    private static final int COUNT = 27;
+    private static final int WORD_COUNT = 27;
 
     private static final int RBX = 5;
     private static final int RAX = 10;
@@ -22,10 +22,12 @@ final class Amd64Registers implements Registers {
     private static final int RSP = 19;
 
     /// `rdi`, `rsi`, `rdx`, `r10`, `r8` and `r9`.
-    private static final int[] ARGUMENTS = {14, 13, 12, 7, 9, 8};
+    private static final int[] ARGUMENT_REGISTERS = {14, 13, 12, 7, 9, 8};
 
     /// The general registers, in the order in which instructions number them.
-    private static final int[] GENERAL = {10, 11, 12, 5, 19, 4, 13, 14, 9, 8, 7, 6, 3, 2, 1, 0};
+    private static final int[] GENERAL_REGISTERS = {
+        10, 11, 12, 5, 19, 4, 13, 14, 9, 8, 7, 6, 3, 2, 1, 0
+    };
 
     private static final int FS_BASE = 21;
     private static final int NO_CALL = -1;
@@ -37,7 +39,7 @@ final class Amd64Registers implements Registers {
     }
 
     static Amd64Registers of(StoppedThread thread) {
-        return new Amd64Registers(thread.readRegisterSet(StoppedThread.GENERAL, COUNT));
+        return new Amd64Registers(thread.readRegisterSet(StoppedThread.NT_PRSTATUS, WORD_COUNT));
     }
 
     LongStream words() {
@@ -51,7 +53,7 @@ final class Amd64Registers implements Registers {
 
     @Override
     public void writeTo(StoppedThread thread) {
-        thread.writeRegisterSet(StoppedThread.GENERAL, words);
+        thread.writeRegisterSet(StoppedThread.NT_PRSTATUS, words);
     }
 
     @Override
@@ -66,7 +68,7 @@ final class Amd64Registers implements Registers {
 
     @Override
     public long argument(int index) {
-        return words[ARGUMENTS[index]];
+        return words[ARGUMENT_REGISTERS[index]];
     }
 
     @Override
@@ -79,8 +81,8 @@ final class Amd64Registers implements Registers {
         return words[RIP];
     }
 
-    long general(int number) {
-        return words[GENERAL[number]];
+    long generalRegister(int number) {
+        return words[GENERAL_REGISTERS[number]];
     }
 
     /// The base of thread-local variables.
@@ -101,16 +103,16 @@ final class Amd64Registers implements Registers {
     @Override
     public Registers replaceCall(SystemCall call, long... arguments) {
         words[ORIG_RAX] = call.number();
-        for (int i = 0; i < ARGUMENTS.length; i++) {
-            words[ARGUMENTS[i]] = i < arguments.length ? arguments[i] : 0;
+        for (int i = 0; i < ARGUMENT_REGISTERS.length; i++) {
+            words[ARGUMENT_REGISTERS[i]] = i < arguments.length ? arguments[i] : 0;
         }
         return this;
     }
 
     @Override
     public Registers withArgumentsOf(Registers other) {
-        for (int i = 0; i < ARGUMENTS.length; i++) {
-            words[ARGUMENTS[i]] = other.argument(i);
+        for (int i = 0; i < ARGUMENT_REGISTERS.length; i++) {
+            words[ARGUMENT_REGISTERS[i]] = other.argument(i);
         }
         return this;
     }
@@ -118,18 +120,18 @@ final class Amd64Registers implements Registers {
     @Override
     public Registers jumpToCall(long address, long number) {
         words[RIP] = address;
-        return returning(number);
+        return withResult(number);
     }
 
     @Override
-    public Registers returning(long result) {
+    public Registers withResult(long result) {
         words[ORIG_RAX] = NO_CALL;
         words[RAX] = result;
         return this;
     }
 
     @Override
-    public Registers interrupted(long result) {
+    public Registers withRestartableResult(long result) {
         words[RAX] = result;
         return this;
     }

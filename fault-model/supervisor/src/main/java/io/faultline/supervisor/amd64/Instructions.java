@@ -20,7 +20,7 @@ final class Instructions implements InstructionSet {
     static final int CPUID_LENGTH = 2;
 
     /// The length of the longest instruction.
-    static final int LONGEST = 15;
+    static final int MAX_INSTRUCTION_LENGTH = 15;
 
     private static final int COUNTING_JUMP_SIZE = 32;
 
@@ -49,7 +49,7 @@ final class Instructions implements InstructionSet {
     @Override
     public Trap emulate(StoppedThread thread, long counter) {
         var registers = Amd64Registers.of(thread);
-        var code = thread.read(registers.instructionPointer(), LONGEST);
+        var code = thread.read(registers.instructionPointer(), MAX_INSTRUCTION_LENGTH);
         if (startsWith(code, 0, CPUID)) {
             registers.afterCpuid().writeTo(thread);
             return Trap.IDENTIFICATION;
@@ -66,7 +66,7 @@ final class Instructions implements InstructionSet {
     @Override
     public long[] step(StoppedThread thread, BooleanSupplier singleStep) {
         var before = Amd64Registers.of(thread);
-        var code = thread.read(before.instructionPointer(), LONGEST);
+        var code = thread.read(before.instructionPointer(), MAX_INSTRUCTION_LENGTH);
         if (startsWith(code, 0, SYSCALL) || !singleStep.getAsBoolean()) {
             return new long[0];
         }
@@ -76,8 +76,7 @@ final class Instructions implements InstructionSet {
                                 after.words(),
                                 LongStream.of(
                                         thread.readRegisterSet(
-                                                StoppedThread.FLOATING_POINT,
-                                                FLOATING_POINT_WORDS))),
+                                                StoppedThread.NT_PRFPREG, FLOATING_POINT_WORDS))),
                         MemoryOperand.address(code, before, after.instructionPointer()).stream()
                                 .map(it -> Abi.struct(thread.read(it, Long.BYTES)).getLong()))
                 .toArray();
@@ -89,7 +88,7 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public byte[] randomFunction() {
+    public byte[] randomFunctionCode() {
         return InstructionSet.assemble(
                 """
                 50              push rax
@@ -104,7 +103,7 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public byte[] countingJump(int distance) {
+    public byte[] countingJumpCode(int distance) {
         var code =
                 InstructionSet.assemble(
 """
@@ -118,7 +117,7 @@ ff2502000000    .jump: jmp [the last word]
     }
 
     @Override
-    public byte[] selfTest() {
+    public byte[] selfTestCode() {
         return InstructionSet.assemble(
                 """
                 0f31            rdtsc

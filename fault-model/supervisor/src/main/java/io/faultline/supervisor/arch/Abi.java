@@ -15,61 +15,61 @@ public final class Abi {
 
     public static final InstructionSet INSTRUCTIONS = ARCHITECTURE.instructions();
 
-    public static final int PAGE = 4096;
+    public static final int PAGE_SIZE = 4096;
 
     /// An address at which neither Linux nor common allocators place memory.
     public static final long FREE_ADDRESS = 0x2000_0000_0000L;
 
     private static final Architecture.Conventions CONVENTIONS = ARCHITECTURE.conventions();
-    private static final StatLayout STAT = CONVENTIONS.stat();
+    private static final StatLayout STAT_LAYOUT = CONVENTIONS.statLayout();
 
-    public static final int O_DIRECT = CONVENTIONS.open().direct();
-    public static final int O_DIRECTORY = CONVENTIONS.open().directory();
-    public static final int O_NOFOLLOW = CONVENTIONS.open().noFollow();
-    public static final int STAT_SIZE = STAT.size();
+    public static final int O_DIRECT = CONVENTIONS.openFlags().direct();
+    public static final int O_DIRECTORY = CONVENTIONS.openFlags().directory();
+    public static final int O_NOFOLLOW = CONVENTIONS.openFlags().noFollow();
+    public static final int STAT_SIZE = STAT_LAYOUT.size();
     public static final int EPOLL_EVENT_SIZE = CONVENTIONS.epollEventSize();
     public static final int EPOLL_DATA_OFFSET = EPOLL_EVENT_SIZE - Long.BYTES;
-    public static final int CLONE_CHILD_TID = CONVENTIONS.cloneChildTid();
+    public static final int CLONE_CHILD_TID_INDEX = CONVENTIONS.cloneChildTidIndex();
 
     private static final long SECOND = 1_000_000_000;
-    private static final int BLOCK = 512;
+    private static final int STAT_BLOCK_SIZE = 512;
 
     private Abi() {}
 
     /// The fields of `struct stat` that the simulation uses.
     ///
-    /// @param modified in nanoseconds since 1970
-    /// @param changed the time of the last change of the content or the attributes
+    /// @param mtime in nanoseconds since 1970
+    /// @param ctime the time of the last change of the content or the attributes
     public record Stat(
             long device,
             long inode,
-            long links,
+            long linkCount,
             int mode,
             int owner,
             int group,
             long size,
-            long modified,
-            long changed,
-            long accessed) {
+            long mtime,
+            long ctime,
+            long atime) {
 
         public Stat(
                 long device,
                 long inode,
-                long links,
+                long linkCount,
                 int mode,
                 int owner,
                 long size,
-                long modified) {
-            this(device, inode, links, mode, owner, owner, size, modified, modified, modified);
+                long mtime) {
+            this(device, inode, linkCount, mode, owner, owner, size, mtime, mtime, mtime);
         }
 
         public static Stat decode(ByteBuffer stat) {
             return new Stat(
                     stat.getLong(0),
                     stat.getLong(8),
-                    stat.getInt(STAT.links()),
-                    stat.getInt(STAT.mode()),
-                    stat.getInt(STAT.owner()),
+                    stat.getInt(STAT_LAYOUT.links()),
+                    stat.getInt(STAT_LAYOUT.mode()),
+                    stat.getInt(STAT_LAYOUT.owner()),
                     stat.getLong(48),
                     stat.getLong(88) * SECOND + stat.getLong(96));
         }
@@ -78,11 +78,14 @@ public final class Abi {
             var stat = struct(STAT_SIZE);
             stat.putLong(device)
                     .putLong(inode)
-                    .putInt(STAT.links(), (int) links)
-                    .putInt(STAT.mode(), mode);
-            stat.position(STAT.owner()).putInt(owner).putInt(group);
-            stat.position(48).putLong(size).putLong(PAGE).putLong(Math.ceilDiv(size, BLOCK));
-            for (long time : new long[] {accessed, modified, changed}) {
+                    .putInt(STAT_LAYOUT.links(), (int) linkCount)
+                    .putInt(STAT_LAYOUT.mode(), mode);
+            stat.position(STAT_LAYOUT.owner()).putInt(owner).putInt(group);
+            stat.position(48)
+                    .putLong(size)
+                    .putLong(PAGE_SIZE)
+                    .putLong(Math.ceilDiv(size, STAT_BLOCK_SIZE));
+            for (long time : new long[] {atime, mtime, ctime}) {
                 stat.putLong(Math.floorDiv(time, SECOND)).putLong(Math.floorMod(time, SECOND));
             }
             return stat;
@@ -90,23 +93,23 @@ public final class Abi {
     }
 
     private static Architecture choose(List<Architecture> all) {
-        return all.stream().filter(Abi::isOfThisJvm).findFirst().orElse(all.getFirst());
+        return all.stream().filter(Abi::matchesThisJvm).findFirst().orElse(all.getFirst());
     }
 
     /// On macOS, `os.arch` can be what `uname` reports.
-    private static boolean isOfThisJvm(Architecture candidate) {
-        return List.of(candidate.names().jvm(), candidate.names().machine())
+    private static boolean matchesThisJvm(Architecture candidate) {
+        return List.of(candidate.names().osArch(), candidate.names().unameMachine())
                 .contains(System.getProperty("os.arch"));
     }
 
     /// Whether this JVM runs on Linux for a supported processor.
     public static boolean isNative() {
-        return "Linux".equals(System.getProperty("os.name")) && isOfThisJvm(ARCHITECTURE);
+        return "Linux".equals(System.getProperty("os.name")) && matchesThisJvm(ARCHITECTURE);
     }
 
     /// The architecture of this JVM, on any operating system; empty if it is not supported.
     public static Optional<Architecture> ofThisJvm() {
-        return Optional.of(ARCHITECTURE).filter(Abi::isOfThisJvm);
+        return Optional.of(ARCHITECTURE).filter(Abi::matchesThisJvm);
     }
 
     /// A structure of zeros, in the machine's byte order.

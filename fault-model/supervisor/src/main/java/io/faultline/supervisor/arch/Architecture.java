@@ -12,27 +12,32 @@ public interface Architecture {
 
     /// The names of a processor.
     ///
-    /// @param display as in messages
-    /// @param jvm the value of `os.arch`
-    /// @param machine what `uname` reports
-    /// @param image its architecture in the OCI image specification
-    /// @param variant the variant of images that runs on every such processor
-    record Names(String display, String jvm, String machine, String image, String variant) {}
+    /// @param displayName as in messages
+    /// @param osArch the value of `os.arch`
+    /// @param unameMachine what `uname` reports
+    /// @param ociArchitecture its architecture in the OCI image specification
+    /// @param ociVariant the variant of images that runs on every such processor
+    record Names(
+            String displayName,
+            String osArch,
+            String unameMachine,
+            String ociArchitecture,
+            String ociVariant) {}
 
     /// The flags of `open(2)` whose values differ between processors.
     record OpenBits(int direct, int directory, int noFollow) {}
 
-    /// @param audit the `AUDIT_ARCH_` value that a seccomp filter sees
+    /// @param auditArch the `AUDIT_ARCH_` value that a seccomp filter sees
     /// @param epollEventSize that of `struct epoll_event`, which ends with its data
-    /// @param cloneChildTid the index of the argument of `clone` that points to the child's id
-    /// @param signalFrame the size of a signal frame that guests are told, unless it is larger
+    /// @param cloneChildTidIndex the index of the argument of `clone` that points to the child's id
+    /// @param signalFrameSize the size of a signal frame that guests are told, unless it is larger
     record Conventions(
-            int audit,
-            OpenBits open,
-            StatLayout stat,
+            int auditArch,
+            OpenBits openFlags,
+            StatLayout statLayout,
             int epollEventSize,
-            int cloneChildTid,
-            long signalFrame) {}
+            int cloneChildTidIndex,
+            long signalFrameSize) {}
 
     /// The real processor.
     ///
@@ -65,7 +70,7 @@ public interface Architecture {
     Conventions conventions();
 
     /// [SystemCall#ABSENT] for a call that it lacks, or whose number all processors share.
-    int number(SystemCall call);
+    int callNumber(SystemCall call);
 
     InstructionSet instructions();
 
@@ -76,13 +81,13 @@ public interface Architecture {
 
     /// @param cpuinfo the fields of the first entry in `/proc/cpuinfo`
     /// @param self makes calls in the supervisor's own process
-    Processor examine(Map<String, String> cpuinfo, Caller self);
+    Processor detectProcessor(Map<String, String> cpuinfo, Caller self);
 
     /// The value of `AT_HWCAP` that guests see instead of the real one.
-    long capabilities(long real);
+    long guestHwcap(long real);
 
     /// Restores the traps that `execve` has removed from a process.
     ///
     /// @return 0, or a negated error number
-    long confineProgram(Caller guest, Processor processor);
+    long restoreTraps(Caller guest, Processor processor);
 }

@@ -45,14 +45,14 @@ public interface InstructionSet {
     /// and jumps to the address in its last eight bytes with the arguments unchanged.
     ///
     /// @param distance from the code to the budget
-    byte[] countingJump(int distance);
+    byte[] countingJumpCode(int distance);
 
     /// Code that reads the counter, and passes its low half to [SystemCall#CLOCK_SPIN].
-    byte[] selfTest();
+    byte[] selfTestCode();
 
     /// A function that returns 32 bits from `getrandom`; empty if `std::random_device` uses no
     /// instruction that would need this replacement.
-    byte[] randomFunction();
+    byte[] randomFunctionCode();
 
     /// The bytes of a listing whose lines begin with hexadecimal code, in the order of memory.
     static byte[] assemble(String listing) {

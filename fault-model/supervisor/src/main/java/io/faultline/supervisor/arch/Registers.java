@@ -34,8 +34,8 @@ public interface Registers {
     Registers jumpToCall(long address, long number);
 
     /// Skips the current system call, or overrides its result.
-    Registers returning(long result);
+    Registers withResult(long result);
 
     /// Sets the result but keeps the call, so that Linux can restart it after a signal handler.
-    Registers interrupted(long result);
+    Registers withRestartableResult(long result);
 }

@@ -4,10 +4,10 @@ package io.faultline.supervisor.arch;
 public interface StoppedThread {
 
     /// `NT_PRSTATUS`.
-    int GENERAL = 1;
+    int NT_PRSTATUS = 1;
 
     /// `NT_PRFPREG`.
-    int FLOATING_POINT = 2;
+    int NT_PRFPREG = 2;
 
     /// The first words of a register set, as from `PTRACE_GETREGSET`.
     long[] readRegisterSet(int type, int words);

@@ -364,11 +364,14 @@ public enum SystemCall {
     /// This machine's numbers. An [Architecture] needs the constants to compute them.
     private static final class Numbers {
         private static final int[] BY_ORDINAL = new int[values().length];
-        private static final SystemCall[] BY_NUMBER = new SystemCall[UNKNOWN.shared + 1];
+        private static final SystemCall[] BY_NUMBER = new SystemCall[UNKNOWN.commonNumber + 1];
 
         static {
             for (var call : values()) {
-                int number = call.shared == ABSENT ? Abi.ARCHITECTURE.number(call) : call.shared;
+                int number =
+                        call.commonNumber == ABSENT
+                                ? Abi.ARCHITECTURE.callNumber(call)
+                                : call.commonNumber;
                 BY_ORDINAL[call.ordinal()] = number;
                 if (number != ABSENT) {
                     BY_NUMBER[number] = call;
@@ -377,14 +380,14 @@ public enum SystemCall {
         }
     }
 
-    private final int shared;
+    private final int commonNumber;
 
     SystemCall() {
         this(ABSENT);
     }
 
-    SystemCall(int shared) {
-        this.shared = shared;
+    SystemCall(int commonNumber) {
+        this.commonNumber = commonNumber;
     }
 
     public static SystemCall of(long number) {

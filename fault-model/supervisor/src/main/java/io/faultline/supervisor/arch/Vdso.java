@@ -15,18 +15,18 @@ import java.util.List;
 /// @param code runs at an offset of 0x800 in the image
 public record Vdso(int machine, String version, List<Function> functions, byte[] code) {
     /// The offsets of the clock's words in the page below the image.
-    public static final int MONOTONIC = 0;
+    public static final int MONOTONIC_SLOT = 0;
 
-    public static final int BUDGET = 8;
-    public static final int REALTIME_OFFSET = 16;
+    public static final int BUDGET_SLOT = 8;
+    public static final int REALTIME_OFFSET_SLOT = 16;
 
-    private static final int DYNAMIC = 0x100;
-    private static final int HASH = 0x200;
-    private static final int VERSIONS = 0x280;
-    private static final int DEFINITION = 0x2C0;
-    private static final int SYMBOLS = 0x300;
-    private static final int STRINGS = 0x400;
-    private static final int TEXT = 0x800;
+    private static final int DYNAMIC_SECTION_OFFSET = 0x100;
+    private static final int HASH_TABLE_OFFSET = 0x200;
+    private static final int VERSYM_OFFSET = 0x280;
+    private static final int VERDEF_OFFSET = 0x2C0;
+    private static final int SYMBOL_TABLE_OFFSET = 0x300;
+    private static final int STRING_TABLE_OFFSET = 0x400;
+    private static final int TEXT_OFFSET = 0x800;
 
     private static final short VERSION_INDEX = 2;
 
@@ -35,11 +35,11 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
 
     /// One page with a shared object in the format of `elf(5)`.
     public byte[] image() {
-        var image = Abi.struct(Abi.PAGE);
+        var image = Abi.struct(Abi.PAGE_SIZE);
         writeHeaders(image);
         writeDynamicSection(image);
         writeSymbols(image);
-        image.put(TEXT, code);
+        image.put(TEXT_OFFSET, code);
         return image.array();
     }
 
@@ -48,8 +48,13 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
         image.putShort((short) 3).putShort((short) machine).putInt(1); // ET_DYN
         image.putLong(0).putLong(64).putLong(0).putInt(0);
         image.putShort((short) 64).putShort((short) 56).putShort((short) 2).position(64);
-        writeSegment(image, 1, 5, 0, Abi.PAGE); // PT_LOAD, readable and executable
-        writeSegment(image, 2, 4, DYNAMIC, HASH - DYNAMIC); // PT_DYNAMIC, readable
+        writeSegment(image, 1, 5, 0, Abi.PAGE_SIZE); // PT_LOAD, readable and executable
+        writeSegment(
+                image,
+                2,
+                4,
+                DYNAMIC_SECTION_OFFSET,
+                HASH_TABLE_OFFSET - DYNAMIC_SECTION_OFFSET); // PT_DYNAMIC, readable
     }
 
     private static void writeSegment(ByteBuffer image, int type, int flags, long at, long size) {
@@ -58,34 +63,37 @@ public record Vdso(int machine, String version, List<Function> functions, byte[]
     }
 
     private static void writeDynamicSection(ByteBuffer image) {
-        image.position(DYNAMIC);
-        image.putLong(4).putLong(HASH); // DT_HASH
-        image.putLong(5).putLong(STRINGS); // DT_STRTAB
-        image.putLong(6).putLong(SYMBOLS); // DT_SYMTAB
-        image.putLong(10).putLong(TEXT - STRINGS); // DT_STRSZ
+        image.position(DYNAMIC_SECTION_OFFSET);
+        image.putLong(4).putLong(HASH_TABLE_OFFSET); // DT_HASH
+        image.putLong(5).putLong(STRING_TABLE_OFFSET); // DT_STRTAB
+        image.putLong(6).putLong(SYMBOL_TABLE_OFFSET); // DT_SYMTAB
+        image.putLong(10).putLong(TEXT_OFFSET - STRING_TABLE_OFFSET); // DT_STRSZ
         image.putLong(11).putLong(24); // DT_SYMENT
-        image.putLong(0x6FFF_FFF0).putLong(VERSIONS); // DT_VERSYM
-        image.putLong(0x6FFF_FFFC).putLong(DEFINITION); // DT_VERDEF
+        image.putLong(0x6FFF_FFF0).putLong(VERSYM_OFFSET); // DT_VERSYM
+        image.putLong(0x6FFF_FFFC).putLong(VERDEF_OFFSET); // DT_VERDEF
         image.putLong(0x6FFF_FFFD).putLong(1); // DT_VERDEFNUM
     }
 
     /// All symbols have one version, and are in one hash bucket.
     private void writeSymbols(ByteBuffer image) {
         var strings = new StringBuilder("\0" + version + "\0");
-        image.position(DEFINITION).putShort((short) 1).putShort((short) 0).putShort(VERSION_INDEX);
+        image.position(VERDEF_OFFSET)
+                .putShort((short) 1)
+                .putShort((short) 0)
+                .putShort(VERSION_INDEX);
         image.putShort((short) 1).putInt(versionHash()).putInt(20).putInt(0).putInt(1);
         int count = functions.size();
-        image.position(HASH).putInt(1).putInt(count + 1).putInt(count);
+        image.position(HASH_TABLE_OFFSET).putInt(1).putInt(count + 1).putInt(count);
         for (int symbol = 1; symbol <= count; symbol++) {
             var function = functions.get(symbol - 1);
-            image.putInt(HASH + 12 + Integer.BYTES * symbol, symbol - 1);
-            image.putShort(VERSIONS + Short.BYTES * symbol, VERSION_INDEX);
-            image.position(SYMBOLS + 24 * symbol).putInt(strings.length());
+            image.putInt(HASH_TABLE_OFFSET + 12 + Integer.BYTES * symbol, symbol - 1);
+            image.putShort(VERSYM_OFFSET + Short.BYTES * symbol, VERSION_INDEX);
+            image.position(SYMBOL_TABLE_OFFSET + 24 * symbol).putInt(strings.length());
             image.put((byte) 0x12).put((byte) 0).putShort((short) 1); // a global function
-            image.putLong(TEXT + function.offset);
+            image.putLong(TEXT_OFFSET + function.offset);
             strings.append(function.name).append('\0');
         }
-        image.put(STRINGS, strings.toString().getBytes(StandardCharsets.US_ASCII));
+        image.put(STRING_TABLE_OFFSET, strings.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     /// The hash function of the System V ABI.

@@ -19,10 +19,10 @@ public final class Arm64 implements Architecture {
     private static final int PR_PAC_SET_ENABLED_KEYS = 60;
 
     /// `PR_PAC_APIAKEY`, `PR_PAC_APIBKEY`, `PR_PAC_APDAKEY` and `PR_PAC_APDBKEY`.
-    private static final int ADDRESS_KEYS = 0xF;
+    private static final int PAC_ADDRESS_KEYS = 0xF;
 
     /// Above the size of a signal frame with the longest vectors of SVE.
-    private static final long SIGNAL_FRAME = 16_384;
+    private static final long SIGNAL_FRAME_SIZE = 16_384;
 
     /// The features that guests see, as `/proc/cpuinfo` names them.
     private static final List<String> FEATURES =
@@ -30,7 +30,7 @@ public final class Arm64 implements Architecture {
 
     /// The same in `AT_HWCAP`. Without `HWCAP_CPUID`, programs do not read the registers that
     /// identify the processor.
-    private static final long CAPABILITIES = 0b1_1111_1011;
+    private static final long GUEST_HWCAP = 0b1_1111_1011;
 
     @Override
     public Names names() {
@@ -56,11 +56,11 @@ public final class Arm64 implements Architecture {
                 StatLayout.GENERIC,
                 16,
                 4,
-                SIGNAL_FRAME);
+                SIGNAL_FRAME_SIZE);
     }
 
     @Override
-    public int number(SystemCall call) {
+    public int callNumber(SystemCall call) {
         return CallNumbers.of(call);
     }
 
@@ -80,7 +80,7 @@ public final class Arm64 implements Architecture {
     }
 
     @Override
-    public Processor examine(Map<String, String> cpuinfo, Caller self) {
+    public Processor detectProcessor(Map<String, String> cpuinfo, Caller self) {
         var features = List.of(cpuinfo.getOrDefault("Features", "").split(" "));
         return new Processor(
                 "arm64, implementer "
@@ -91,15 +91,15 @@ public final class Arm64 implements Architecture {
     }
 
     @Override
-    public long capabilities(long real) {
-        return real & CAPABILITIES;
+    public long guestHwcap(long real) {
+        return real & GUEST_HWCAP;
     }
 
     /// Pointer authentication would sign return addresses with keys that are random in each
     /// process. Switching it off fails only on a processor without it.
     @Override
-    public long confineProgram(Caller guest, Processor processor) {
-        guest.call(SystemCall.PRCTL, PR_PAC_SET_ENABLED_KEYS, ADDRESS_KEYS, 0);
+    public long restoreTraps(Caller guest, Processor processor) {
+        guest.call(SystemCall.PRCTL, PR_PAC_SET_ENABLED_KEYS, PAC_ADDRESS_KEYS, 0);
         return guest.call(SystemCall.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
     }
 }

@@ -11,12 +11,12 @@ import java.util.stream.LongStream;
 /// both the first argument and the result of a call.
 final class Arm64Registers implements Registers {
     /// How many 64-bit words they have.
-    private static final int COUNT = 34;
+    private static final int WORD_COUNT = 34;
 
     /// The register set with the call that the kernel will execute, whatever `x8` says.
     private static final int NT_ARM_SYSTEM_CALL = 0x404;
 
-    private static final int ARGUMENTS = 6;
+    private static final int ARGUMENT_COUNT = 6;
 
     /// At the stops of `PTRACE_SYSCALL`, Linux shows 0 for an entry and 1 for an exit here.
     private static final int X7 = 7;
@@ -42,7 +42,7 @@ final class Arm64Registers implements Registers {
     }
 
     static Arm64Registers of(StoppedThread thread) {
-        return new Arm64Registers(thread.readRegisterSet(StoppedThread.GENERAL, COUNT));
+        return new Arm64Registers(thread.readRegisterSet(StoppedThread.NT_PRSTATUS, WORD_COUNT));
     }
 
     LongStream words() {
@@ -55,7 +55,7 @@ final class Arm64Registers implements Registers {
     }
 
     /// The address in a base register, without the tag in its top byte.
-    long address(int number) {
+    long baseAddress(int number) {
         return words[number] << Byte.SIZE >>> Byte.SIZE;
     }
 
@@ -64,7 +64,7 @@ final class Arm64Registers implements Registers {
         if (target != SP) {
             words[target] = value;
         }
-        return jump(words[PC] + Instructions.LENGTH);
+        return jump(words[PC] + Instructions.INSTRUCTION_LENGTH);
     }
 
     private Registers jump(long address) {
@@ -81,7 +81,7 @@ final class Arm64Registers implements Registers {
 
     @Override
     public void writeTo(StoppedThread thread) {
-        thread.writeRegisterSet(StoppedThread.GENERAL, words);
+        thread.writeRegisterSet(StoppedThread.NT_PRSTATUS, words);
         thread.writeRegisterSet(NT_ARM_SYSTEM_CALL, call);
     }
 
@@ -112,7 +112,7 @@ final class Arm64Registers implements Registers {
 
     @Override
     public long callAddress() {
-        return words[PC] - Instructions.LENGTH;
+        return words[PC] - Instructions.INSTRUCTION_LENGTH;
     }
 
     @Override
@@ -123,13 +123,13 @@ final class Arm64Registers implements Registers {
     @Override
     public Registers replaceCall(SystemCall other, long... arguments) {
         call = other.number();
-        System.arraycopy(Arrays.copyOf(arguments, ARGUMENTS), 0, words, 0, ARGUMENTS);
+        System.arraycopy(Arrays.copyOf(arguments, ARGUMENT_COUNT), 0, words, 0, ARGUMENT_COUNT);
         return this;
     }
 
     @Override
     public Registers withArgumentsOf(Registers other) {
-        for (int i = 1; i < ARGUMENTS; i++) {
+        for (int i = 1; i < ARGUMENT_COUNT; i++) {
             words[i] = other.argument(i);
         }
         return this;
@@ -142,14 +142,14 @@ final class Arm64Registers implements Registers {
     }
 
     @Override
-    public Registers returning(long result) {
+    public Registers withResult(long result) {
         call = NO_CALL;
         words[0] = result;
         return this;
     }
 
     @Override
-    public Registers interrupted(long result) {
+    public Registers withRestartableResult(long result) {
         call = callNumber();
         words[0] = result;
         return this;

@@ -8,7 +8,7 @@ import io.faultline.supervisor.arch.StoppedThread;
 record Instruction(int bits) {
     private static final int SVC_0 = 0xD400_0001;
     private static final int CLREX = 0xD503_305F;
-    private static final int REGISTER = 0x1F;
+    private static final int REGISTER_MASK = 0x1F;
 
     // `mrs` of a system register, without its target.
     private static final int CNTFRQ = 0xD53B_E000;
@@ -18,7 +18,10 @@ record Instruction(int bits) {
     /// The next instruction of a thread.
     static Instruction next(StoppedThread thread, Registers registers) {
         return new Instruction(
-                Abi.struct(thread.read(registers.instructionPointer(), Instructions.LENGTH))
+                Abi.struct(
+                                thread.read(
+                                        registers.instructionPointer(),
+                                        Instructions.INSTRUCTION_LENGTH))
                         .getInt());
     }
 
@@ -27,11 +30,11 @@ record Instruction(int bits) {
     }
 
     boolean readsCounter() {
-        return (bits & ~REGISTER) == CNTVCT || (bits & ~REGISTER) == CNTVCTSS;
+        return (bits & ~REGISTER_MASK) == CNTVCT || (bits & ~REGISTER_MASK) == CNTVCTSS;
     }
 
     boolean readsFrequency() {
-        return (bits & ~REGISTER) == CNTFRQ;
+        return (bits & ~REGISTER_MASK) == CNTFRQ;
     }
 
     /// Whether a load-exclusive before it can no longer lead to a store-exclusive after it. The
@@ -43,25 +46,25 @@ record Instruction(int bits) {
     }
 
     boolean isLoadExclusive() {
-        return isExclusive() && has(22);
+        return isExclusive() && hasBit(22);
     }
 
     boolean isStoreExclusive() {
-        return isExclusive() && !has(22);
+        return isExclusive() && !hasBit(22);
     }
 
     /// `casp` shares the encoding of pairs, with smaller sizes.
     private boolean isExclusive() {
-        return (bits & 0x3F80_0000) == 0x0800_0000 && (!isPair() || has(31));
+        return (bits & 0x3F80_0000) == 0x0800_0000 && (!isPair() || hasBit(31));
     }
 
     /// Whether an exclusive access transfers two registers.
     boolean isPair() {
-        return has(21);
+        return hasBit(21);
     }
 
     /// The bytes that an exclusive access transfers for each register.
-    int width() {
+    int widthInBytes() {
         return 1 << (bits >>> 30);
     }
 
@@ -70,27 +73,27 @@ record Instruction(int bits) {
         return (bits & 0x3F20_0C00) == 0x3820_0000;
     }
 
-    private boolean has(int bit) {
+    private boolean hasBit(int bit) {
         return (bits >>> bit & 1) != 0;
     }
 
     /// `Rt`.
-    int data() {
-        return bits & REGISTER;
+    int dataRegister() {
+        return bits & REGISTER_MASK;
     }
 
     /// `Rn`.
-    int base() {
-        return bits >> 5 & REGISTER;
+    int baseRegister() {
+        return bits >> 5 & REGISTER_MASK;
     }
 
     /// `Rt2`.
-    int secondData() {
-        return bits >> 10 & REGISTER;
+    int secondDataRegister() {
+        return bits >> 10 & REGISTER_MASK;
     }
 
     /// `Rs`.
-    int status() {
-        return bits >> 16 & REGISTER;
+    int statusRegister() {
+        return bits >> 16 & REGISTER_MASK;
     }
 }

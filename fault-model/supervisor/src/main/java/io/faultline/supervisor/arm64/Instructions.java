@@ -16,21 +16,21 @@ import java.util.stream.LongStream;
 /// loop would look like a wait. A step therefore covers a whole exclusive access, and emulates the
 /// store. That is exact, because no other thread runs meanwhile.
 final class Instructions implements InstructionSet {
-    static final int LENGTH = 4;
+    static final int INSTRUCTION_LENGTH = 4;
 
     /// The architecture promises progress for an exclusive access of at most 128 bytes of code.
-    private static final int LONGEST_EXCLUSIVE = 32;
+    private static final int MAX_EXCLUSIVE_INSTRUCTIONS = 32;
 
     /// The words of `struct user_fpsimd_state` without its padding.
     private static final int FLOATING_POINT_WORDS = 65;
 
     private static final int COUNTING_JUMP_SIZE = 64;
-    private static final long FREQUENCY = 1_000_000_000;
+    private static final long COUNTER_FREQUENCY = 1_000_000_000;
 
     @Override
     public int findSystemCall(byte[] code) {
         var words = Abi.struct(code);
-        for (int at = 0; at + LENGTH <= code.length; at += LENGTH) {
+        for (int at = 0; at + INSTRUCTION_LENGTH <= code.length; at += INSTRUCTION_LENGTH) {
             if (new Instruction(words.getInt(at)).isSystemCall()) {
                 return at;
             }
@@ -46,7 +46,8 @@ final class Instructions implements InstructionSet {
             return Trap.NONE;
         }
         registers
-                .afterInstruction(next.data(), next.readsCounter() ? counter : FREQUENCY)
+                .afterInstruction(
+                        next.dataRegister(), next.readsCounter() ? counter : COUNTER_FREQUENCY)
                 .writeTo(thread);
         return next.readsCounter() ? Trap.COUNTER : Trap.IDENTIFICATION;
     }
@@ -62,7 +63,7 @@ final class Instructions implements InstructionSet {
 
     /// Steps to the next instruction that ends an exclusive access, unless that is too far away.
     private static boolean runToAccess(StoppedThread thread, BooleanSupplier singleStep) {
-        for (int i = 0; i < LONGEST_EXCLUSIVE; i++) {
+        for (int i = 0; i < MAX_EXCLUSIVE_INSTRUCTIONS; i++) {
             if (Instruction.next(thread, Arm64Registers.of(thread)).endsExclusiveAccess()) {
                 break;
             }
@@ -82,7 +83,7 @@ final class Instructions implements InstructionSet {
                 || next.isStoreExclusive()
                 || !singleStep.getAsBoolean()
                 || next.isLoadExclusive()
-                        && !(runToAccess(thread, singleStep) && storeExclusive(thread))) {
+                        && !(runToAccess(thread, singleStep) && emulateStoreExclusive(thread))) {
             return new long[0];
         }
         return LongStream.concat(
@@ -90,13 +91,13 @@ final class Instructions implements InstructionSet {
                                 Arm64Registers.of(thread).words(),
                                 LongStream.of(
                                         thread.readRegisterSet(
-                                                StoppedThread.FLOATING_POINT,
-                                                FLOATING_POINT_WORDS))),
+                                                StoppedThread.NT_PRFPREG, FLOATING_POINT_WORDS))),
                         next.isAtomicOperation()
                                 ? LongStream.of(
                                         Abi.struct(
                                                         thread.read(
-                                                                before.address(next.base()),
+                                                                before.baseAddress(
+                                                                        next.baseRegister()),
                                                                 Long.BYTES))
                                                 .getLong())
                                 : LongStream.empty())
@@ -106,7 +107,7 @@ final class Instructions implements InstructionSet {
     /// Completes the next instruction if it is a store-exclusive.
     ///
     /// @return false if its memory cannot be written
-    private static boolean storeExclusive(StoppedThread thread) {
+    private static boolean emulateStoreExclusive(StoppedThread thread) {
         var registers = Arm64Registers.of(thread);
         var store = Instruction.next(thread, registers);
         if (!store.isStoreExclusive()) {
@@ -114,14 +115,17 @@ final class Instructions implements InstructionSet {
         }
         var data =
                 Abi.struct(2 * Long.BYTES)
-                        .putLong(registers.operand(store.data()))
-                        .putLong(store.width(), registers.operand(store.secondData()));
+                        .putLong(registers.operand(store.dataRegister()))
+                        .putLong(
+                                store.widthInBytes(),
+                                registers.operand(store.secondDataRegister()));
         boolean isWritten =
                 thread.write(
-                        registers.address(store.base()),
-                        Arrays.copyOf(data.array(), store.width() * (store.isPair() ? 2 : 1)));
+                        registers.baseAddress(store.baseRegister()),
+                        Arrays.copyOf(
+                                data.array(), store.widthInBytes() * (store.isPair() ? 2 : 1)));
         if (isWritten) {
-            registers.afterInstruction(store.status(), 0).writeTo(thread);
+            registers.afterInstruction(store.statusRegister(), 0).writeTo(thread);
         }
         return isWritten;
     }
@@ -132,13 +136,13 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public byte[] randomFunction() {
+    public byte[] randomFunctionCode() {
         return new byte[0];
     }
 
     /// The distance is a multiple of 4, and goes into the `immhi` field of `adr`.
     @Override
-    public byte[] countingJump(int distance) {
+    public byte[] countingJumpCode(int distance) {
         var code =
                 Abi.struct(COUNTING_JUMP_SIZE)
                         .put(
@@ -160,7 +164,7 @@ final class Instructions implements InstructionSet {
     }
 
     @Override
-    public byte[] selfTest() {
+    public byte[] selfTestCode() {
         return InstructionSet.assemble(
                 """
                 40e03bd5  mrs x0, cntvct_el0

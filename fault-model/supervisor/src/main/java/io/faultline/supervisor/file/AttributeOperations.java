@@ -9,39 +9,40 @@ import io.faultline.supervisor.ptrace.RealSystem;
 import java.io.File;
 
 /// The operations of a [GuestFileSystem] that change the attributes of a file.
-public record AttributeOperations(GuestFileSystem system, HostFiles files) {
+public record AttributeOperations(GuestFileSystem fileSystem, HostFiles files) {
     public void setPermissions(FileHandle file, int mode) {
         var node = file.node();
-        int permissions = mode & GuestFileSystem.PERMISSIONS;
+        int permissions = mode & GuestFileSystem.PERMISSION_MASK;
         if (node.ownership != null) {
             requireChangeable(file);
             ErrnoException.failIf(
-                    !system.mounts().caller().controls(node.ownership.owner()), Errno.EPERM);
+                    !fileSystem.mounts().caller().hasOwnerRights(node.ownership.owner()),
+                    Errno.EPERM);
             change(file, () -> node.ownership = node.ownership.withPermissions(permissions));
             return;
         }
         if ((mode & HostFiles.OWNER_EXECUTE) == 0 && new File(file.path()).isDirectory()) {
-            files.directoryModeSet(mode);
+            files.onDirectoryModeSet(mode);
         }
-        int marked = permissions | node.special().map(GuestFileSystem::mark).orElse(0);
-        var real = system.real();
+        int marked = permissions | node.specialType().map(GuestFileSystem::markerBit).orElse(0);
+        var real = fileSystem.realSystem();
         change(
                 file,
                 () ->
-                        real.checked(
+                        real.checkedCall(
                                 SystemCall.FCHMODAT,
                                 RealSystem.AT_FDCWD,
-                                real.path(file.path()),
+                                real.storePath(file.path()),
                                 marked));
     }
 
     /// As `chown(2)`. Outside a container, the one user owns all files that can be changed.
     public void setOwner(FileHandle file, int owner, int group) {
-        var caller = system.mounts().caller();
+        var caller = fileSystem.mounts().caller();
         var node = file.node();
         var before =
                 node.ownership == null
-                        ? new Ownership(GuestLauncher.USER, GuestLauncher.USER, 0)
+                        ? new Ownership(GuestLauncher.GUEST_USER_ID, GuestLauncher.GUEST_USER_ID, 0)
                         : node.ownership;
         var after =
                 new Ownership(
@@ -50,10 +51,11 @@ public record AttributeOperations(GuestFileSystem system, HostFiles files) {
                         before.permissions());
         boolean isPermitted =
                 caller.capabilities().has(Capabilities.CHOWN)
-                        || owner == Credentials.UNCHANGED && group == Credentials.UNCHANGED
+                        || owner == Credentials.UNCHANGED_ID && group == Credentials.UNCHANGED_ID
                         || caller.user().effective() == before.owner()
                                 && after.owner() == before.owner()
-                                && (after.group() == before.group() || caller.isIn(after.group()));
+                                && (after.group() == before.group()
+                                        || caller.isInGroup(after.group()));
         ErrnoException.failIf(!isPermitted && !node.isReadOnly, Errno.EPERM);
         change(file, () -> node.ownership = node.ownership == null ? null : after);
     }
@@ -61,15 +63,16 @@ public record AttributeOperations(GuestFileSystem system, HostFiles files) {
     /// Makes a change to the times, owner, permissions or extended attributes of a file.
     public void change(FileHandle file, Runnable change) {
         requireChangeable(file);
-        system.operations()
+        fileSystem
+                .operations()
                 .setAttributes(
                         file.path(),
                         () -> {
                             change.run();
                             return 0;
                         });
-        file.node().touchAttributes(system.now());
-        system.signal(file.node(), file.path(), Inotify.IN_ATTRIB);
+        file.node().touchAttributes(fileSystem.now());
+        fileSystem.emitEvent(file.node(), file.path(), Inotify.IN_ATTRIB);
     }
 
     private static void requireChangeable(FileHandle file) {

@@ -10,7 +10,7 @@ public record Capabilities(
     public static final Capabilities NONE = new Capabilities(0, 0, 0, 0, 0);
 
     /// The bounding set that Docker gives a container by default.
-    static final Capabilities CONTAINER = new Capabilities(0, 0, 0, 0xA804_25FBL, 0);
+    static final Capabilities CONTAINER_DEFAULT = new Capabilities(0, 0, 0, 0xA804_25FBL, 0);
 
     public static final int CHOWN = 0;
     public static final int DAC_OVERRIDE = 1;
@@ -69,7 +69,7 @@ public record Capabilities(
     }
 
     /// Files have no capabilities, so only root gets any.
-    Capabilities afterExecution(Credentials.Ids user) {
+    Capabilities afterExecve(Credentials.Ids user) {
         boolean isRoot = (user.real() == 0 || user.effective() == 0) && (secureBits & NO_ROOT) == 0;
         long gained = isRoot ? inheritable | bounding : 0;
         return new Capabilities(

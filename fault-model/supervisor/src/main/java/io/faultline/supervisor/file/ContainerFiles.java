@@ -25,21 +25,21 @@ final class ContainerFiles {
     private static final String ROOT = "/";
 
     /// The inode numbers of initial files lie above those of new ones.
-    private static final long FIRST_NUMBER = 1L << 48;
+    private static final long FIRST_INODE_NUMBER = 1L << 48;
 
     private final HostFiles files;
-    private final ContainerRoot initial;
+    private final ContainerRoot initialRoot;
 
     /// The directories whose entries are only in the index.
-    private final NavigableSet<String> unreached = new TreeSet<>(Set.of(ROOT));
+    private final NavigableSet<String> unexpandedDirectories = new TreeSet<>(Set.of(ROOT));
 
-    ContainerFiles(HostFiles files, ContainerRoot initial) {
+    ContainerFiles(HostFiles files, ContainerRoot initialRoot) {
         this.files = files;
-        this.initial = initial;
+        this.initialRoot = initialRoot;
     }
 
     /// Creates the entries of a name's ancestors, and of the name itself if it is a directory.
-    void reach(String name) {
+    void materialise(String name) {
         expand(ROOT);
         for (int slash = name.indexOf('/', 1); slash > 0; slash = name.indexOf('/', slash + 1)) {
             expand(name.substring(0, slash));
@@ -50,18 +50,18 @@ final class ContainerFiles {
     /// Creates all entries below a directory.
     ///
     /// @param directory empty for the root
-    void reachAll(String directory) {
+    void materialiseTree(String directory) {
         expand(ROOT);
-        var below = unreached.subSet(directory + '/', directory + (char) ('/' + 1));
+        var below = unexpandedDirectories.subSet(directory + '/', directory + (char) ('/' + 1));
         while (!below.isEmpty()) {
             expand(below.first());
         }
     }
 
     private void expand(String directory) {
-        if (unreached.remove(directory)) {
+        if (unexpandedDirectories.remove(directory)) {
             try {
-                for (var child : initial.children(directory)) {
+                for (var child : initialRoot.children(directory)) {
                     create(child.getKey(), child.getValue());
                 }
             } catch (IOException e) {
@@ -75,13 +75,14 @@ final class ContainerFiles {
         long hash =
                 UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
                         .getLeastSignificantBits();
-        var node = new FileNode(FIRST_NUMBER | hash & FIRST_NUMBER - 1, entry.modified());
+        var node =
+                new FileNode(FIRST_INODE_NUMBER | hash & FIRST_INODE_NUMBER - 1, entry.modified());
         node.ownership = entry.ownership();
         node.isReadOnly = entry.origin() == Origin.READ_ONLY;
         var real = Path.of(files.root() + name);
         if (entry.type() == FileType.DIRECTORY) {
             files.makeDirectory(name);
-            unreached.add(name);
+            unexpandedDirectories.add(name);
         } else if (entry.type() == FileType.LINK) {
             files.makeLink(name, entry.source());
             node.linkTarget = entry.source();
@@ -91,32 +92,32 @@ final class ContainerFiles {
         } else {
             Files.writeString(real, entry.source());
             Files.setAttribute(
-                    real, "unix:mode", REAL_PERMISSIONS | GuestFileSystem.mark(entry.type()));
-            node.setSpecial(entry.type() == FileType.REGULAR ? null : entry.type());
+                    real, "unix:mode", REAL_PERMISSIONS | GuestFileSystem.markerBit(entry.type()));
+            node.setSpecialType(entry.type() == FileType.REGULAR ? null : entry.type());
         }
         files.register(real, node);
     }
 
     /// The entry of a file that is not copied yet.
     Entry entry(String name) {
-        return initial.entries().get(name);
+        return initialRoot.entries().get(name);
     }
 
     /// The files as they are now.
     ///
     /// @param contents a directory for copies of the files that may have changed
     ContainerRoot snapshot(Path contents) throws IOException {
-        reach(ROOT);
+        materialise(ROOT);
         var current = new TreeMap<String, Entry>();
-        unreached.forEach(it -> current.putAll(initial.below(it)));
-        files.below("")
+        unexpandedDirectories.forEach(it -> current.putAll(initialRoot.entriesBelow(it)));
+        files.uncopiedBelow("")
                 .forEach((name, node) ->
                         current.put(
                                 name,
                                 new Entry(
                                         FileType.REGULAR,
                                         node.ownership,
-                                        node.modified(),
+                                        node.mtime(),
                                         entry(name).origin(),
                                         entry(name).source())));
         var root = Path.of(files.root());
@@ -128,7 +129,7 @@ final class ContainerFiles {
             }
         }
         var snapshot = new ContainerRoot(current);
-        initial.volumes().forEach(snapshot::keep);
+        initialRoot.volumes().forEach(snapshot::markAsVolume);
         return snapshot;
     }
 
@@ -141,7 +142,7 @@ final class ContainerFiles {
                         ? FileType.DIRECTORY
                         : attributes.isSymbolicLink()
                                 ? FileType.LINK
-                                : node.special().orElse(FileType.REGULAR);
+                                : node.specialType().orElse(FileType.REGULAR);
         var source =
                 type == FileType.REGULAR
                         ? Files.copy(real, copy).toString()
@@ -149,7 +150,7 @@ final class ContainerFiles {
         return new Entry(
                 type,
                 node.ownership,
-                node.modified(),
+                node.mtime(),
                 node.isReadOnly ? Origin.READ_ONLY : Origin.COPY,
                 source);
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /// an index; [ContainerFiles] creates real files when a guest needs them.
 public final class ContainerRoot {
     private static final String ROOT = "/";
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_SYMLINKS = 40;
 
     /// By names without symbolic links. It lacks the root directory.
     private final NavigableMap<String, Entry> entries;
@@ -44,7 +44,11 @@ public final class ContainerRoot {
             FileType type, Ownership ownership, long modified, Origin origin, String source) {
         public static Entry directory(Ownership ownership) {
             return new Entry(
-                    FileType.DIRECTORY, ownership, HostFileSystem.INITIAL_TIME, Origin.COPY, "");
+                    FileType.DIRECTORY,
+                    ownership,
+                    HostFileSystem.INITIAL_MTIME_NANOS,
+                    Origin.COPY,
+                    "");
         }
     }
 
@@ -84,7 +88,7 @@ public final class ContainerRoot {
                 var entry = entries.get(next);
                 if (entry == null || entry.type != FileType.LINK) {
                     reached = next;
-                } else if (++followed > MOST_LINKS) {
+                } else if (++followed > MAX_SYMLINKS) {
                     throw new IllegalArgumentException("too many symbolic links in " + path);
                 } else {
                     Arrays.asList(entry.source.split(ROOT)).reversed().forEach(rest::addFirst);
@@ -106,10 +110,10 @@ public final class ContainerRoot {
     public void put(String name, Entry entry) {
         var parent = MountTable.parent(name);
         if (!ROOT.equals(parent) && !isDirectory(parent)) {
-            put(parent, Entry.directory(Ownership.ROOTS));
+            put(parent, Entry.directory(Ownership.ROOT_OWNED_DIRECTORY));
         }
         if (entry.type != FileType.DIRECTORY) {
-            below(name).clear();
+            entriesBelow(name).clear();
         }
         entries.put(name, entry);
     }
@@ -122,19 +126,22 @@ public final class ContainerRoot {
     /// Removes an entry and everything below it.
     public void remove(String name) {
         entries.remove(name);
-        below(name).clear();
+        entriesBelow(name).clear();
     }
 
     /// Mounts a volume that has the files which another root has in its place.
     public void mountVolume(String name, ContainerRoot content) {
         remove(name);
-        put(name, content.entries.getOrDefault(name, Entry.directory(Ownership.ROOTS)));
-        entries.putAll(content.below(name));
+        put(
+                name,
+                content.entries.getOrDefault(
+                        name, Entry.directory(Ownership.ROOT_OWNED_DIRECTORY)));
+        entries.putAll(content.entriesBelow(name));
         volumes.add(name);
     }
 
     /// Makes an upgrade keep a directory as it is then.
-    public void keep(String name) {
+    public void markAsVolume(String name) {
         volumes.add(name);
     }
 
@@ -143,12 +150,12 @@ public final class ContainerRoot {
     }
 
     /// The first name after those below a directory.
-    private static String end(String directory) {
+    private static String subtreeUpperBound(String directory) {
         return (ROOT.equals(directory) ? "" : directory) + (char) ('/' + 1);
     }
 
-    SortedMap<String, Entry> below(String directory) {
-        return entries.subMap(prefix(directory), end(directory));
+    SortedMap<String, Entry> entriesBelow(String directory) {
+        return entries.subMap(prefix(directory), subtreeUpperBound(directory));
     }
 
     /// The entries of a directory, by their absolute names.
@@ -164,7 +171,8 @@ public final class ContainerRoot {
             next =
                     slash < 0
                             ? entries.higherEntry(next.getKey())
-                            : entries.ceilingEntry(end(next.getKey().substring(0, slash)));
+                            : entries.ceilingEntry(
+                                    subtreeUpperBound(next.getKey().substring(0, slash)));
         }
         return children;
     }

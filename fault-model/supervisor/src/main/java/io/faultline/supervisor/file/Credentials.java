@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 /// @param groups the supplementary groups
 public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilities capabilities) {
     /// The one user of a host that is no container.
-    public static final Credentials SERVICE =
+    public static final Credentials SERVICE_USER =
             new Credentials(
-                    Ids.of(GuestLauncher.USER),
-                    Ids.of(GuestLauncher.USER),
+                    Ids.of(GuestLauncher.GUEST_USER_ID),
+                    Ids.of(GuestLauncher.GUEST_USER_ID),
                     List.of(),
                     Capabilities.NONE);
 
@@ -28,7 +28,7 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
     public static final int EXECUTE = 1;
 
     /// The argument that leaves an id as it is.
-    public static final int UNCHANGED = -1;
+    public static final int UNCHANGED_ID = -1;
 
     private static final int ANY_EXECUTE = 0x49;
     private static final int OWNER_SHIFT = 6;
@@ -45,11 +45,12 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
         }
 
         /// As `setresuid(2)`.
-        public Ids setAll(int newReal, int newEffective, int newSaved, boolean isPrivileged) {
+        public Ids setRealEffectiveSaved(
+                int newReal, int newEffective, int newSaved, boolean isPrivileged) {
             ErrnoException.failIf(
                     !isPrivileged
                             && IntStream.of(newReal, newEffective, newSaved)
-                                    .anyMatch(it -> it != UNCHANGED && !contains(it)),
+                                    .anyMatch(it -> it != UNCHANGED_ID && !contains(it)),
                     Errno.EPERM);
             return new Ids(
                     orElse(newReal, real),
@@ -61,22 +62,22 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
         public Ids setRealAndEffective(int newReal, int newEffective, boolean isPrivileged) {
             ErrnoException.failIf(
                     !isPrivileged
-                            && newReal != UNCHANGED
+                            && newReal != UNCHANGED_ID
                             && newReal != real
                             && newReal != effective,
                     Errno.EPERM);
             boolean saves =
-                    newReal != UNCHANGED || newEffective != UNCHANGED && newEffective != real;
-            return setAll(
+                    newReal != UNCHANGED_ID || newEffective != UNCHANGED_ID && newEffective != real;
+            return setRealEffectiveSaved(
                     newReal,
                     newEffective,
-                    saves ? orElse(newEffective, effective) : UNCHANGED,
+                    saves ? orElse(newEffective, effective) : UNCHANGED_ID,
                     isPrivileged);
         }
 
         /// As `setuid(2)`.
         public Ids set(int id, boolean isPrivileged) {
-            ErrnoException.failIf(id == UNCHANGED, Errno.EINVAL);
+            ErrnoException.failIf(id == UNCHANGED_ID, Errno.EINVAL);
             ErrnoException.failIf(!isPrivileged && id != real && id != saved, Errno.EPERM);
             return isPrivileged ? of(id) : new Ids(real, id, saved);
         }
@@ -88,12 +89,12 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
 
     /// Those of the first process of a container.
     public static Credentials inContainer(int user, int group, List<Integer> groups) {
-        return new Credentials(Ids.of(user), Ids.of(group), groups, Capabilities.CONTAINER)
-                .afterExecution();
+        return new Credentials(Ids.of(user), Ids.of(group), groups, Capabilities.CONTAINER_DEFAULT)
+                .afterExecve();
     }
 
     static int orElse(int id, int current) {
-        return id == UNCHANGED ? current : id;
+        return id == UNCHANGED_ID ? current : id;
     }
 
     public Credentials withUser(Ids other) {
@@ -108,17 +109,17 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
         return new Credentials(user, group, others, capabilities);
     }
 
-    public Credentials with(Capabilities others) {
+    public Credentials withCapabilities(Capabilities others) {
         return new Credentials(user, group, groups, others);
     }
 
     /// As under `no_new_privs`, set-user-ID and set-group-ID bits have no effect.
-    public Credentials afterExecution() {
+    public Credentials afterExecve() {
         return new Credentials(
                 new Ids(user.real, user.effective, user.effective),
                 new Ids(group.real, group.effective, group.effective),
                 groups,
-                capabilities.afterExecution(user));
+                capabilities.afterExecve(user));
     }
 
     /// Those by which `access(2)` decides.
@@ -128,12 +129,12 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
                 real, Ids.of(group.real), groups, capabilities.afterUserChange(user, real));
     }
 
-    boolean isIn(int other) {
+    boolean isInGroup(int other) {
         return group.effective == other || groups.contains(other);
     }
 
     /// Whether it may do what only the owner of a file may.
-    boolean controls(int owner) {
+    boolean hasOwnerRights(int owner) {
         return user.effective == owner || capabilities.has(Capabilities.FOWNER);
     }
 
@@ -141,7 +142,7 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
     public boolean mayAccess(Abi.Stat file, int wanted) {
         return mayAccess(
                 new Ownership(file.owner(), file.group(), file.mode()),
-                FileType.DIRECTORY.isOf(file),
+                FileType.DIRECTORY.matches(file),
                 wanted);
     }
 
@@ -152,7 +153,9 @@ public record Credentials(Ids user, Ids group, List<Integer> groups, Capabilitie
                     || (file.permissions() & ANY_EXECUTE) != 0;
         }
         int shift =
-                user.effective == file.owner() ? OWNER_SHIFT : isIn(file.group()) ? GROUP_SHIFT : 0;
+                user.effective == file.owner()
+                        ? OWNER_SHIFT
+                        : isInGroup(file.group()) ? GROUP_SHIFT : 0;
         return (file.permissions() >> shift & wanted) == wanted;
     }
 

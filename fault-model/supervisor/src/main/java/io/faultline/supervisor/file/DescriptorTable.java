@@ -18,23 +18,24 @@ public final class DescriptorTable {
     public static final int DEFAULT_LIMIT = 65_536;
 
     private final List<OpenFileDescription> descriptions = new ArrayList<>();
-    private final BitSet used = new BitSet();
+    private final BitSet usedNumbers = new BitSet();
     private final BitSet closedOnExec = new BitSet();
-    private final LongSupplier inodes;
-    private final Consumer<OpenFileDescription> closing;
+    private final LongSupplier inodeNumbers;
+    private final Consumer<OpenFileDescription> closeListener;
     private int limit = DEFAULT_LIMIT;
 
-    /// @param inodes supplies the inode numbers of the host's sockets and pipes
-    /// @param closing notified before any descriptor is closed or replaced
-    public DescriptorTable(LongSupplier inodes, Consumer<OpenFileDescription> closing) {
-        this.inodes = inodes;
-        this.closing = closing;
+    /// @param inodeNumbers supplies the inode numbers of the host's sockets and pipes
+    /// @param closeListener notified before any descriptor is closed or replaced
+    public DescriptorTable(LongSupplier inodeNumbers, Consumer<OpenFileDescription> closeListener) {
+        this.inodeNumbers = inodeNumbers;
+        this.closeListener = closeListener;
     }
 
     /// The table of a child process.
     public DescriptorTable copy(Consumer<OpenFileDescription> childClosing) {
-        var copy = new DescriptorTable(inodes, childClosing);
-        used.stream().forEach(number -> copy.assign(number, get(number), closedOnExec.get(number)));
+        var copy = new DescriptorTable(inodeNumbers, childClosing);
+        usedNumbers.stream()
+                .forEach(number -> copy.assign(number, get(number), closedOnExec.get(number)));
         copy.limit = limit;
         return copy;
     }
@@ -64,7 +65,7 @@ public final class DescriptorTable {
     public void requireFree(int count) {
         int number = -1;
         for (int i = 0; i < count; i++) {
-            number = used.nextClearBit(number + 1);
+            number = usedNumbers.nextClearBit(number + 1);
         }
         ErrnoException.failIf(number >= limit, Errno.EMFILE);
     }
@@ -77,7 +78,7 @@ public final class DescriptorTable {
     }
 
     public int add(OpenFileDescription description, int lowest, boolean closesOnExec) {
-        int number = used.nextClearBit(lowest);
+        int number = usedNumbers.nextClearBit(lowest);
         if (number >= limit) {
             description.retain();
             description.release();
@@ -97,12 +98,12 @@ public final class DescriptorTable {
             descriptions.add(null);
         }
         description.retain();
-        description.number(inodes);
+        description.assignInode(inodeNumbers);
         var replaced = descriptions.set(number, description);
         Invariants.check(
-                used.get(number) == (replaced != null),
+                usedNumbers.get(number) == (replaced != null),
                 "a descriptor is in use exactly if it has a description");
-        used.set(number);
+        usedNumbers.set(number);
         closedOnExec.set(number, closesOnExec);
         if (replaced != null) {
             release(replaced);
@@ -113,19 +114,19 @@ public final class DescriptorTable {
     public void close(int number) {
         var description = get(number);
         descriptions.set(number, null);
-        used.clear(number);
+        usedNumbers.clear(number);
         closedOnExec.clear(number);
         release(description);
     }
 
     private void release(OpenFileDescription description) {
-        closing.accept(description);
+        closeListener.accept(description);
         description.release();
     }
 
     /// The open descriptors, in order.
-    public int[] numbers() {
-        return used.stream().toArray();
+    public int[] openNumbers() {
+        return usedNumbers.stream().toArray();
     }
 
     public boolean closesOnExec(int number) {

@@ -11,14 +11,14 @@ import java.util.function.IntFunction;
 /// guest's standard output or error stream. Reads and writes go to callbacks and never block.
 public final class Device extends OpenFileDescription {
     /// The maximum number of bytes that one read returns.
-    private static final int LONGEST_READ = 1 << 20;
+    private static final int MAX_READ_BYTES = 1 << 20;
 
     private static final IntFunction<byte[]> ZEROS = byte[]::new;
 
     private final FileType type;
     private final IntFunction<byte[]> source;
     private final Consumer<byte[]> sink;
-    private boolean isInLine;
+    private boolean hasUnfinishedLine;
 
     private Device(FileType type, int flags, IntFunction<byte[]> source, Consumer<byte[]> sink) {
         super(flags);
@@ -30,7 +30,7 @@ public final class Device extends OpenFileDescription {
     /// A device that discards what is written.
     ///
     /// @param source returns up to a number of bytes
-    public static Device reading(int flags, IntFunction<byte[]> source) {
+    public static Device withSource(int flags, IntFunction<byte[]> source) {
         return new Device(FileType.DEVICE, flags, source, _ -> {});
     }
 
@@ -47,7 +47,7 @@ public final class Device extends OpenFileDescription {
 
     /// `/dev/zero`.
     public static Device zero(int flags) {
-        return reading(flags, ZEROS);
+        return withSource(flags, ZEROS);
     }
 
     /// `/dev/full`.
@@ -72,8 +72,8 @@ public final class Device extends OpenFileDescription {
     }
 
     @Override
-    public int ready() {
-        return type == FileType.PIPE ? OUT : IN | OUT;
+    public int readyEvents() {
+        return type == FileType.PIPE ? POLLOUT : POLLIN | POLLOUT;
     }
 
     @Override
@@ -88,20 +88,20 @@ public final class Device extends OpenFileDescription {
 
     @Override
     public byte[] read(int limit) {
-        return source.apply(Math.min(limit, LONGEST_READ));
+        return source.apply(Math.min(limit, MAX_READ_BYTES));
     }
 
     @Override
     public int write(byte[] data) {
         sink.accept(data);
-        isInLine = data.length == 0 ? isInLine : data[data.length - 1] != '\n';
+        hasUnfinishedLine = data.length == 0 ? hasUnfinishedLine : data[data.length - 1] != '\n';
         return data.length;
     }
 
     @Override
-    protected void closed() {
-        super.closed();
-        if (isLog(this) && isInLine) {
+    protected void onLastClose() {
+        super.onLastClose();
+        if (isLog(this) && hasUnfinishedLine) {
             sink.accept(new byte[] {'\n'});
         }
     }

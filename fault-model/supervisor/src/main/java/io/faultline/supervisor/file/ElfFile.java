@@ -18,7 +18,7 @@ public final class ElfFile {
     private static final int SEGMENT_SIZE = 56;
     private static final int SECTION_SIZE = 64;
     private static final int SYMBOL_SIZE = 24;
-    private static final int LONGEST_TABLE = 1 << 24;
+    private static final int MAX_TABLE_BYTES = 1 << 24;
     private static final int PT_INTERP = 3;
     private static final int SHT_DYNSYM = 11;
 
@@ -51,21 +51,22 @@ public final class ElfFile {
     /// An exported symbol.
     ///
     /// @param value its address, relative to that of the library
-    /// @param offset the position of its code in the file
+    /// @param fileOffset the position of its code in the file
     /// @param valueAddress the address at which the dynamic linker reads `value`, relative likewise
-    public record Symbol(long value, long offset, long valueAddress) {}
+    public record Symbol(long value, long fileOffset, long valueAddress) {}
 
     /// The dynamic linker of an executable.
     ///
-    /// @param segment the position in the file of the program header that names it
-    public record Interpreter(String path, long segment) {
+    /// @param programHeaderOffset the position in the file of the program header that names it
+    public record Interpreter(String path, long programHeaderOffset) {
         /// Makes a copy of the executable name another dynamic linker.
         public void replace(FileChannel copy, String other) throws IOException {
             var name = GuestText.encode(other + '\0');
             long end = copy.size();
             copy.write(ByteBuffer.wrap(name), end);
-            copy.write(Abi.struct(Long.BYTES).putLong(0, end), segment + P_OFFSET);
-            copy.write(Abi.struct(Long.BYTES).putLong(0, name.length), segment + P_FILESZ);
+            copy.write(Abi.struct(Long.BYTES).putLong(0, end), programHeaderOffset + P_OFFSET);
+            copy.write(
+                    Abi.struct(Long.BYTES).putLong(0, name.length), programHeaderOffset + P_FILESZ);
         }
     }
 
@@ -76,7 +77,7 @@ public final class ElfFile {
 
     private ByteBuffer read(long from, long length) {
         var bytes =
-                from < 0 || length < 0 || length > LONGEST_TABLE
+                from < 0 || length < 0 || length > MAX_TABLE_BYTES
                         ? new byte[0]
                         : content.readAt(from, (int) length);
         return Abi.struct(bytes.length == length ? bytes : new byte[0]);

@@ -17,31 +17,31 @@ import java.util.function.LongSupplier;
 public final class EntryOperations {
     private static final int LINK_PERMISSIONS = 0x1FF;
 
-    private final GuestFileSystem system;
-    private final RealSystem real;
+    private final GuestFileSystem fileSystem;
+    private final RealSystem realSystem;
     private final HostFiles files;
     private final MountTable mounts;
     private final FileOperations operations;
     private final FileEvents events;
 
-    EntryOperations(GuestFileSystem system, HostFiles files, FileEvents events) {
-        this.system = system;
-        this.real = system.real();
+    EntryOperations(GuestFileSystem fileSystem, HostFiles files, FileEvents events) {
+        this.fileSystem = fileSystem;
+        this.realSystem = fileSystem.realSystem();
         this.files = files;
-        this.mounts = system.mounts();
-        this.operations = system.operations();
+        this.mounts = fileSystem.mounts();
+        this.operations = fileSystem.operations();
         this.events = events;
     }
 
     public void makeDirectory(Location location, int mode) {
-        ErrnoException.failIf(system.exists(location), Errno.EEXIST);
-        files.directoryModeSet(mode);
+        ErrnoException.failIf(fileSystem.exists(location), Errno.EEXIST);
+        files.onDirectoryModeSet(mode);
         FileOperations.Call<RuntimeException> call =
                 () ->
-                        real.call(
+                        realSystem.call(
                                 SystemCall.MKDIRAT,
                                 RealSystem.AT_FDCWD,
-                                real.path(location.real()),
+                                realSystem.storePath(location.realPath()),
                                 mode);
         create(
                 location,
@@ -49,30 +49,31 @@ public final class EntryOperations {
                 mode,
                 () ->
                         location.mount() == Mount.DISK
-                                ? operations.makeDirectory(location.real(), call)
+                                ? operations.makeDirectory(location.realPath(), call)
                                 : call.run());
     }
 
     /// The real kernel cannot follow the link, because its target gets a prefix.
     public void makeSymbolicLink(String target, Location location) {
         ErrnoException.failIf(target.isEmpty(), Errno.ENOENT);
-        ErrnoException.failIf(system.exists(location), Errno.EEXIST);
-        mounts.forgetLinks();
+        ErrnoException.failIf(fileSystem.exists(location), Errno.EEXIST);
+        mounts.clearLinkCache();
         create(
                 location,
                 FileType.LINK,
                 LINK_PERMISSIONS,
                 () ->
                         operations.create(
-                                location.real(),
+                                location.realPath(),
                                 () ->
-                                        real.call(
+                                        realSystem.call(
                                                 SystemCall.SYMLINKAT,
-                                                real.path(HostFileSystem.LINK_PREFIX + target),
+                                                realSystem.storePath(
+                                                        HostFileSystem.LINK_PREFIX + target),
                                                 RealSystem.AT_FDCWD,
-                                                real.path(location.real()))));
+                                                realSystem.storePath(location.realPath()))));
         if (files.isContainer()) {
-            system.node(system.realStat(location.real())).linkTarget = target;
+            fileSystem.node(fileSystem.realStat(location.realPath())).linkTarget = target;
         }
     }
 
@@ -81,27 +82,27 @@ public final class EntryOperations {
         long result = changeEntries(operation, location);
         if (type != FileType.LINK) {
             int permissions = files.isContainer() ? ContainerFiles.REAL_PERMISSIONS : mode;
-            real.call(
+            realSystem.call(
                     SystemCall.FCHMODAT,
                     RealSystem.AT_FDCWD,
-                    real.path(location.real()),
-                    permissions | GuestFileSystem.mark(type));
+                    realSystem.storePath(location.realPath()),
+                    permissions | GuestFileSystem.markerBit(type));
         }
         var node =
-                system.own(
-                        files.created(
-                                GuestFileSystem.inode(system.realStat(location.real())),
-                                system.now()),
+                fileSystem.assignToCaller(
+                        files.newNode(
+                                GuestFileSystem.inode(fileSystem.realStat(location.realPath())),
+                                fileSystem.now()),
                         mode);
         if (files.isContainer()) {
             inheritGroup(node, type, directoryOf(location).ownership);
         }
-        events.created(location.real());
+        events.onCreated(location.realPath());
         return result;
     }
 
     private FileNode directoryOf(Location entry) {
-        return system.node(system.realStat(MountTable.parent(entry.real())));
+        return fileSystem.node(fileSystem.realStat(MountTable.parent(entry.realPath())));
     }
 
     private static void inheritGroup(FileNode node, FileType type, Ownership directory) {
@@ -117,19 +118,19 @@ public final class EntryOperations {
 
     /// In a sticky directory, only its owner or that of an entry may remove or replace the entry.
     private void requireRemovable(Location entry) {
-        if (files.isContainer() && system.exists(entry)) {
+        if (files.isContainer() && fileSystem.exists(entry)) {
             var directory = directoryOf(entry).ownership;
             ErrnoException.failIf(
                     (directory.permissions() & Ownership.STICKY) != 0
-                            && !mounts.caller().controls(directory.owner())
-                            && !mounts.caller().controls(system.stat(entry).owner()),
+                            && !mounts.caller().hasOwnerRights(directory.owner())
+                            && !mounts.caller().hasOwnerRights(fileSystem.stat(entry).owner()),
                     Errno.EPERM);
         }
     }
 
     public void link(Location from, Location to) {
         prepareMove(from, to);
-        link(from.real(), to, 0);
+        link(from.realPath(), to, 0);
     }
 
     /// Gives a name to an open file, which may have none yet.
@@ -143,17 +144,17 @@ public final class EntryOperations {
         changeEntries(
                 () ->
                         operations.create(
-                                to.real(),
+                                to.realPath(),
                                 () ->
-                                        real.call(
+                                        realSystem.call(
                                                 SystemCall.LINKAT,
                                                 RealSystem.AT_FDCWD,
-                                                real.path(from),
+                                                realSystem.storePath(from),
                                                 RealSystem.AT_FDCWD,
-                                                real.path(to.real()),
+                                                realSystem.storePath(to.realPath()),
                                                 flags)),
                 to);
-        events.created(to.real());
+        events.onCreated(to.realPath());
     }
 
     /// @param exchanges whether the two entries are swapped
@@ -162,29 +163,30 @@ public final class EntryOperations {
         requireRemovable(from);
         requireRemovable(to);
         if (exchanges) {
-            mounts.forgetLinks();
+            mounts.clearLinkCache();
         }
-        var source = events.find(from.real());
-        var target = events.find(to.real());
+        var source = events.find(from.realPath());
+        var target = events.find(to.realPath());
         FileOperations.Call<RuntimeException> call =
                 () ->
-                        real.call(
+                        realSystem.call(
                                 SystemCall.RENAMEAT2,
                                 RealSystem.AT_FDCWD,
-                                real.path(from.real()),
+                                realSystem.storePath(from.realPath()),
                                 RealSystem.AT_FDCWD,
-                                real.path(to.real()),
+                                realSystem.storePath(to.realPath()),
                                 exchanges ? Flag.RENAME_EXCHANGE.bit() : 0);
         changeEntries(
                 () ->
                         exchanges
-                                ? operations.exchange(from.real(), to.real(), call)
-                                : operations.rename(from.real(), to.real(), call),
+                                ? operations.exchange(from.realPath(), to.realPath(), call)
+                                : operations.rename(from.realPath(), to.realPath(), call),
                 from,
                 to);
         if (!from.equals(to)) {
-            source.ifPresent(it -> events.moved(it, to.real()));
-            target.ifPresent(exchanges ? it -> events.moved(it, from.real()) : events::unlinked);
+            source.ifPresent(it -> events.onMoved(it, to.realPath()));
+            target.ifPresent(
+                    exchanges ? it -> events.onMoved(it, from.realPath()) : events::onUnlinked);
         }
     }
 
@@ -193,9 +195,9 @@ public final class EntryOperations {
         GuestFileSystem.requireWritable(to.mount());
         files.copy(from.name());
         files.copy(to.name());
-        if (!FileType.REGULAR.isOf(system.realStat(from.real()))
+        if (!FileType.REGULAR.matches(fileSystem.realStat(from.realPath()))
                 || mounts.linkTarget(to.name()).isPresent()) {
-            mounts.forgetLinks();
+            mounts.clearLinkCache();
         }
     }
 
@@ -205,21 +207,21 @@ public final class EntryOperations {
         files.copy(location.name());
         mounts.forgetDirectory(location.name());
         if (mounts.linkTarget(location.name()).isPresent()) {
-            mounts.forgetLinks();
+            mounts.clearLinkCache();
         }
-        var entry = events.find(location.real());
+        var entry = events.find(location.realPath());
         changeEntries(
                 () ->
                         operations.delete(
-                                location.real(),
+                                location.realPath(),
                                 () ->
-                                        real.call(
+                                        realSystem.call(
                                                 SystemCall.UNLINKAT,
                                                 RealSystem.AT_FDCWD,
-                                                real.path(location.real()),
+                                                realSystem.storePath(location.realPath()),
                                                 isDirectory ? Flag.AT_REMOVEDIR.bit() : 0)),
                 location);
-        entry.ifPresent(events::deleted);
+        entry.ifPresent(events::onDeleted);
     }
 
     /// Checks the permissions of the entries' directories, which the real kernel skips for root,
@@ -228,20 +230,20 @@ public final class EntryOperations {
         var directories = new ArrayList<FileNode>(entries.length);
         for (var entry : entries) {
             GuestFileSystem.requireWritable(entry.mount());
-            var directory = system.realStat(MountTable.parent(entry.real()));
-            var node = system.node(directory);
+            var directory = fileSystem.realStat(MountTable.parent(entry.realPath()));
+            var node = fileSystem.node(directory);
             ErrnoException.failIf(node.isReadOnly, Errno.EROFS);
             ErrnoException.failIf(
-                    FileType.DIRECTORY.isOf(directory)
+                    FileType.DIRECTORY.matches(directory)
                             && !mounts.caller()
                                     .mayAccess(
-                                            system.visible(directory, node, entry.mount()),
+                                            fileSystem.guestStat(directory, node, entry.mount()),
                                             Credentials.WRITE | Credentials.EXECUTE),
                     Errno.EACCES);
             directories.add(node);
         }
         long result = ErrnoException.check(operation.getAsLong());
-        directories.forEach(it -> it.touch(system.now()));
+        directories.forEach(it -> it.touch(fileSystem.now()));
         return result;
     }
 }

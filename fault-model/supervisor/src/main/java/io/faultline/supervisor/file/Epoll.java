@@ -20,7 +20,7 @@ public final class Epoll extends OpenFileDescription {
     private final Map<Key, Interest> interests = new LinkedHashMap<>();
 
     /// Linux identifies an entry by both.
-    private record Key(int number, OpenFileDescription description) {}
+    private record Key(int descriptor, OpenFileDescription description) {}
 
     /// As `struct epoll_event`.
     public record Event(int events, long data) {}
@@ -35,13 +35,14 @@ public final class Epoll extends OpenFileDescription {
             this.wanted = wanted;
         }
 
-        int pending() {
+        int pendingEvents() {
             var description = key.description;
             boolean isSpent =
                     reportedEdges != UNREPORTED
                             && (OpenFlags.has(wanted.events, ONE_SHOT)
                                     || OpenFlags.has(wanted.events, EDGE_TRIGGERED)
-                                            && reportedEdges == description.edges(wanted.events));
+                                            && reportedEdges
+                                                    == description.edgeCount(wanted.events));
             return isSpent || !description.isOpen() ? 0 : description.poll(wanted.events);
         }
     }
@@ -58,7 +59,7 @@ public final class Epoll extends OpenFileDescription {
         var key = new Key(number, description);
         ErrnoException.failIf(
                 interests.putIfAbsent(key, new Interest(key, wanted)) != null, Errno.EEXIST);
-        changed();
+        recordModification();
     }
 
     private boolean watches(Epoll other) {
@@ -71,10 +72,10 @@ public final class Epoll extends OpenFileDescription {
 
     /// An edge of a watched description is an edge of this one, for an outer `epoll`.
     @Override
-    long edges(int wanted) {
-        long edges = super.edges(wanted);
+    long edgeCount(int wanted) {
+        long edges = super.edgeCount(wanted);
         for (var interest : interests.values()) {
-            edges += interest.key.description.edges(interest.wanted.events);
+            edges += interest.key.description.edgeCount(interest.wanted.events);
         }
         return edges;
     }
@@ -83,7 +84,7 @@ public final class Epoll extends OpenFileDescription {
         var key = new Key(number, description);
         ErrnoException.failIf(
                 interests.replace(key, new Interest(key, wanted)) == null, Errno.ENOENT);
-        changed();
+        recordModification();
     }
 
     public void remove(int number, OpenFileDescription description) {
@@ -91,25 +92,25 @@ public final class Epoll extends OpenFileDescription {
     }
 
     @Override
-    public int ready() {
+    public int readyEvents() {
         for (var interest : interests.values()) {
-            if (interest.pending() != 0) {
-                return IN;
+            if (interest.pendingEvents() != 0) {
+                return POLLIN;
             }
         }
         return 0;
     }
 
     /// Takes the pending events.
-    public List<Event> take(int limit) {
+    public List<Event> takeEvents(int limit) {
         interests.keySet().removeIf(key -> !key.description.isOpen());
         var events = new ArrayList<Event>();
         var reported = new ArrayList<Interest>();
         for (var interest : interests.values()) {
-            int pending = events.size() < limit ? interest.pending() : 0;
+            int pending = events.size() < limit ? interest.pendingEvents() : 0;
             if (pending != 0) {
                 events.add(new Event(pending, interest.wanted.data));
-                interest.reportedEdges = interest.key.description.edges(interest.wanted.events);
+                interest.reportedEdges = interest.key.description.edgeCount(interest.wanted.events);
                 reported.add(interest);
             }
         }

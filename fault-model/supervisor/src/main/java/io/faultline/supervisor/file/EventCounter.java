@@ -9,7 +9,7 @@ import io.faultline.supervisor.arch.Abi;
 /// also serves as the expiration counter of a `timerfd`.
 public class EventCounter extends OpenFileDescription {
     /// The largest unsigned value that it holds.
-    private static final long MOST = -2;
+    private static final long MAX_COUNT = -2;
 
     private final boolean isSemaphore;
     private long count;
@@ -21,8 +21,8 @@ public class EventCounter extends OpenFileDescription {
     }
 
     @Override
-    public int ready() {
-        return (count == 0 ? 0 : IN) | (count == MOST ? 0 : OUT);
+    public int readyEvents() {
+        return (count == 0 ? 0 : POLLIN) | (count == MAX_COUNT ? 0 : POLLOUT);
     }
 
     @Override
@@ -31,7 +31,7 @@ public class EventCounter extends OpenFileDescription {
         ErrnoException.failIf(count == 0, Errno.EAGAIN);
         long taken = isSemaphore ? 1 : count;
         count -= taken;
-        changed(OUT);
+        recordModification(POLLOUT);
         return Abi.struct(Long.BYTES).putLong(taken).array();
     }
 
@@ -40,14 +40,14 @@ public class EventCounter extends OpenFileDescription {
         ErrnoException.failIf(data.length < Long.BYTES, Errno.EINVAL);
         long events = Abi.struct(data).getLong();
         ErrnoException.failIf(events == -1, Errno.EINVAL);
-        ErrnoException.failIf(Long.compareUnsigned(events, MOST - count) > 0, Errno.EAGAIN);
+        ErrnoException.failIf(Long.compareUnsigned(events, MAX_COUNT - count) > 0, Errno.EAGAIN);
         add(events);
         return Long.BYTES;
     }
 
     public final void add(long events) {
         count += events;
-        changed(IN);
+        recordModification(POLLIN);
     }
 
     public final void reset() {

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 /// native guests see instead of the real ones, and the file's extended attributes and advisory
 /// locks.
 public final class FileNode {
-    private final long number;
+    private final long inodeNumber;
     private final List<Lock> locks = new ArrayList<>(0);
-    private long modified;
-    private long changed;
-    private long accessed;
+    private long mtime;
+    private long ctime;
+    private long atime;
 
     /// For a socket or FIFO, its type; else null.
-    private FileType special;
+    private FileType specialType;
 
     private SortedMap<String, byte[]> attributes;
 
@@ -40,40 +40,40 @@ public final class FileNode {
             return isFlock == other.isFlock && from < other.to && other.from < to;
         }
 
-        private Lock within(long first, long end) {
+        private Lock withRange(long first, long end) {
             return new Lock(owner, isFlock, isExclusive, first, end);
         }
     }
 
-    FileNode(long number, long modified) {
-        this.number = number;
-        this.modified = modified;
-        this.changed = modified;
-        this.accessed = modified;
+    FileNode(long inodeNumber, long mtime) {
+        this.inodeNumber = inodeNumber;
+        this.mtime = mtime;
+        this.ctime = mtime;
+        this.atime = mtime;
     }
 
-    public long number() {
-        return number;
+    public long inodeNumber() {
+        return inodeNumber;
     }
 
-    long modified() {
-        return modified;
+    long mtime() {
+        return mtime;
     }
 
-    long changed() {
-        return changed;
+    long ctime() {
+        return ctime;
     }
 
-    long accessed() {
-        return accessed;
+    long atime() {
+        return atime;
     }
 
-    Optional<FileType> special() {
-        return Optional.ofNullable(special);
+    Optional<FileType> specialType() {
+        return Optional.ofNullable(specialType);
     }
 
-    void setSpecial(FileType type) {
-        special = type;
+    void setSpecialType(FileType type) {
+        specialType = type;
     }
 
     /// Its extended attributes, by name.
@@ -88,22 +88,22 @@ public final class FileNode {
     ///
     /// @param now in nanoseconds since 1970
     void touch(long now) {
-        modified = now;
-        changed = now;
+        mtime = now;
+        ctime = now;
     }
 
     void touchAttributes(long now) {
-        changed = now;
+        ctime = now;
     }
 
     /// Sets the times that are present.
     public void setTimes(OptionalLong access, OptionalLong modification) {
-        accessed = access.orElse(accessed);
-        modified = modification.orElse(modified);
+        atime = access.orElse(atime);
+        mtime = modification.orElse(mtime);
     }
 
     /// A lock of another owner that prevents this one.
-    public Optional<Lock> conflict(Lock wanted) {
+    public Optional<Lock> conflictingLock(Lock wanted) {
         return locks.stream()
                 .filter(held ->
                         held.owner != wanted.owner
@@ -122,7 +122,7 @@ public final class FileNode {
                     && (held.to == wanted.from || held.from == wanted.to)) {
                 locks.remove(held);
                 merged =
-                        merged.within(
+                        merged.withRange(
                                 Math.min(merged.from, held.from), Math.max(merged.to, held.to));
             }
         }
@@ -139,10 +139,10 @@ public final class FileNode {
             if (held.owner == range.owner && held.overlaps(range)) {
                 locks.remove(held);
                 if (held.from < range.from) {
-                    locks.add(held.within(held.from, range.from));
+                    locks.add(held.withRange(held.from, range.from));
                 }
                 if (held.to > range.to) {
-                    locks.add(held.within(range.to, held.to));
+                    locks.add(held.withRange(range.to, held.to));
                 }
             }
         }

@@ -115,7 +115,7 @@ public record FileTemplate(
         return new FileTemplate(source, mountPoint, all, files, more, readOnly);
     }
 
-    Path real(String name) {
+    Path realPath(String name) {
         return source.resolve(name.substring(mountPoint.length() + 1));
     }
 }

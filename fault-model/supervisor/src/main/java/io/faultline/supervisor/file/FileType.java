@@ -14,7 +14,7 @@ public enum FileType {
     LINK(10),
     SOCKET(12);
 
-    private static final int SHIFT = 12;
+    private static final int MODE_SHIFT = 12;
 
     private final int code;
 
@@ -22,8 +22,8 @@ public enum FileType {
         this.code = code;
     }
 
-    public boolean isOf(Abi.Stat stat) {
-        return stat.mode() >> SHIFT == code;
+    public boolean matches(Abi.Stat stat) {
+        return stat.mode() >> MODE_SHIFT == code;
     }
 
     /// As in `d_type` of a directory entry.
@@ -41,9 +41,9 @@ public enum FileType {
                 0,
                 inode,
                 1,
-                code << SHIFT | permissions,
-                GuestLauncher.USER,
+                code << MODE_SHIFT | permissions,
+                GuestLauncher.GUEST_USER_ID,
                 0,
-                HostFileSystem.INITIAL_TIME);
+                HostFileSystem.INITIAL_MTIME_NANOS);
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// An open read-only directory whose entries the supervisor generates for a guest, such as `/proc`.
 public final class GeneratedDirectory extends SeekableFile implements Directory {
 
-    private static final int SEARCHABLE = 0x16D;
+    private static final int PERMISSIONS = 0x16D;
 
     private final String name;
     private final List<DirectoryEntry> entries;
@@ -47,6 +47,6 @@ public final class GeneratedDirectory extends SeekableFile implements Directory 
 
     @Override
     public Abi.Stat stat() {
-        return FileType.DIRECTORY.stat(SEARCHABLE);
+        return FileType.DIRECTORY.stat(PERMISSIONS);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /// An open read-only file whose text the supervisor generates for a guest, such as `/proc/meminfo`.
 public final class GeneratedFile extends SeekableFile {
-    private static final int READABLE = 0x124;
+    private static final int PERMISSIONS = 0x124;
 
     private final byte[] content;
 
@@ -35,9 +35,9 @@ public final class GeneratedFile extends SeekableFile {
                 0,
                 1,
                 1,
-                FileType.REGULAR.stat(READABLE).mode(),
+                FileType.REGULAR.stat(PERMISSIONS).mode(),
                 0,
                 size(),
-                HostFileSystem.INITIAL_TIME);
+                HostFileSystem.INITIAL_MTIME_NANOS);
     }
 }

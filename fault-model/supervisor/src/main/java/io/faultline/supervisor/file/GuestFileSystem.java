@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 /// The path-based file operations (open, stat, chmod, listing) of a simulated host's native guests.
 /// They are performed on real files, through the [FileOperations] that Java programs use too.
 public final class GuestFileSystem {
-    static final int PERMISSIONS = 0xFFF;
+    static final int PERMISSION_MASK = 0xFFF;
 
     /// The disk model knows no special files. So a Unix socket is an empty regular file with the
     /// sticky bit, and a FIFO has the set-user-ID bit as well.
@@ -41,64 +41,64 @@ public final class GuestFileSystem {
     /// is rounded up to a multiple of this.
     private static final long LOADER_CACHE_UNIT = 1 << 20;
 
-    private final RealSystem real;
+    private final RealSystem realSystem;
     private final HostFiles files;
     private final MountTable mounts;
     private final Disk disk;
     private final FileOperations operations;
     private final FileEvents events = new FileEvents(this::entry);
-    private final EntryOperations entries;
+    private final EntryOperations entryOperations;
     private final LongSupplier clock;
     private final Runnable listener;
-    private final Function<String, List<String>> generated;
+    private final Function<String, List<String>> generatedNames;
 
     /// The buffers of the FIFOs; looked up, never iterated.
     private final Map<FileNode, Pipe> fifos = new HashMap<>();
 
     /// The real descriptors that it holds.
-    private final Set<Long> descriptors = new HashSet<>();
+    private final Set<Long> realDescriptors = new HashSet<>();
 
     /// Null until a guest has looked at it.
     private FileNode loaderCache;
 
     /// @param clock the time for timestamps, in nanoseconds since 1970
     /// @param listener notified when a lock is released, or an `inotify` event is queued
-    /// @param generated the names in a directory that exist only in the supervisor
+    /// @param generatedNames the names in a directory that exist only in the supervisor
     public GuestFileSystem(
-            RealSystem real,
+            RealSystem realSystem,
             HostFiles files,
             MountTable mounts,
             Disk disk,
             LongSupplier clock,
             Runnable listener,
-            Function<String, List<String>> generated) {
-        this.generated = generated;
-        this.real = real;
+            Function<String, List<String>> generatedNames) {
+        this.generatedNames = generatedNames;
+        this.realSystem = realSystem;
         this.files = files;
         this.mounts = mounts;
         this.disk = disk;
         this.operations = new FileOperations(disk, FileOperations.Caller.SIMULATOR);
-        this.entries = new EntryOperations(this, files, events);
+        this.entryOperations = new EntryOperations(this, files, events);
         this.clock = clock;
         this.listener = listener;
     }
 
-    public EntryOperations entries() {
-        return entries;
+    public EntryOperations entryOperations() {
+        return entryOperations;
     }
 
-    public AttributeOperations attributes() {
+    public AttributeOperations attributeOperations() {
         return new AttributeOperations(this, files);
     }
 
     /// The real file with the content of an executable that has been opened.
-    public String content(Location location) {
-        return files.inImage(location.name()).orElse(location.real());
+    public String contentPath(Location location) {
+        return files.imagePath(location.name()).orElse(location.realPath());
     }
 
     /// As in [io.faultline.supervisor.ptrace.GuestLauncher.Relink].
-    public Optional<Path> relinked(Location executable, Location linker) {
-        return files.relinked(executable.name(), linker.name());
+    public Optional<Path> relinkedCopyPath(Location executable, Location linker) {
+        return files.relinkedCopyPath(executable.name(), linker.name());
     }
 
     /// As `access(2)`.
@@ -113,14 +113,14 @@ public final class GuestFileSystem {
     }
 
     public boolean exists(Location location) {
-        return files.uncopied(location.name()) != null || statAt(location.real()) == 0;
+        return files.uncopied(location.name()) != null || statAt(location.realPath()) == 0;
     }
 
     public Abi.Stat stat(Location location) {
         var uncopied = files.uncopied(location.name());
         if (uncopied != null) {
-            var stat = realStat(files.inTemplate(location.name()));
-            return visible(
+            var stat = realStat(files.templatePath(location.name()));
+            return guestStat(
                     new Abi.Stat(
                             stat.device(),
                             stat.inode(),
@@ -128,36 +128,36 @@ public final class GuestFileSystem {
                             files.visibleMode(location.name(), stat.mode()),
                             stat.owner(),
                             stat.size(),
-                            stat.modified()),
+                            stat.mtime()),
                     uncopied,
                     Mount.DISK);
         }
-        var stat = realStat(location.real());
-        return visible(stat, node(stat, location), location.mount());
+        var stat = realStat(location.realPath());
+        return guestStat(stat, node(stat, location), location.mount());
     }
 
     private long statAt(String path) {
-        return real.call(
+        return realSystem.call(
                 SystemCall.NEWFSTATAT,
                 RealSystem.AT_FDCWD,
-                real.path(path),
-                real.buffer(),
+                realSystem.storePath(path),
+                realSystem.buffer(),
                 Flag.AT_SYMLINK_NOFOLLOW.bit());
     }
 
     Abi.Stat realStat(String path) {
         ErrnoException.check(statAt(path));
-        return Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
+        return Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
     }
 
     Abi.Stat realStat(long descriptor) {
-        real.checked(
+        realSystem.checkedCall(
                 SystemCall.NEWFSTATAT,
                 descriptor,
-                real.path(""),
-                real.buffer(),
+                realSystem.storePath(""),
+                realSystem.buffer(),
                 Flag.AT_EMPTY_PATH.bit());
-        return Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
+        return Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
     }
 
     static Disk.Inode inode(Abi.Stat stat) {
@@ -165,7 +165,7 @@ public final class GuestFileSystem {
     }
 
     FileNode node(Abi.Stat stat) {
-        return files.node(inode(stat), HostFileSystem.INITIAL_TIME);
+        return files.node(inode(stat), HostFileSystem.INITIAL_MTIME_NANOS);
     }
 
     private FileNode node(Abi.Stat stat, Location location) {
@@ -178,63 +178,63 @@ public final class GuestFileSystem {
     }
 
     /// Replaces everything that depends on the real file system.
-    Abi.Stat visible(Abi.Stat stat, FileNode node, Mount mount) {
-        boolean isDirectory = FileType.DIRECTORY.isOf(stat);
+    Abi.Stat guestStat(Abi.Stat stat, FileNode node, Mount mount) {
+        boolean isDirectory = FileType.DIRECTORY.matches(stat);
         boolean isInstalled = mount == Mount.INSTALLED;
         long links =
                 isInstalled || mount == Mount.IMAGE
                         ? 1
-                        : stat.links() - disk.hiddenLinks(inode(stat));
+                        : stat.linkCount() - disk.hiddenLinkCount(inode(stat));
         long size =
                 node.linkTarget != null
                         ? GuestText.encode(node.linkTarget).length
                         : stat.size()
-                                - (FileType.LINK.isOf(stat) && !isInstalled
+                                - (FileType.LINK.matches(stat) && !isInstalled
                                         ? HostFileSystem.LINK_PREFIX.length()
                                         : 0);
         int mode = isInstalled ? installedMode(stat) : mode(stat);
-        int user = isInstalled ? 0 : GuestLauncher.USER;
+        int user = isInstalled ? 0 : GuestLauncher.GUEST_USER_ID;
         var ownership =
                 node.ownership == null
-                        ? new Ownership(user, user, mode & PERMISSIONS)
+                        ? new Ownership(user, user, mode & PERMISSION_MASK)
                         : node.ownership;
         return new Abi.Stat(
                 (mount == Mount.IMAGE ? Mount.DISK : mount).ordinal() + 1,
-                node.number(),
+                node.inodeNumber(),
                 isDirectory ? 1 : links,
-                mode & ~PERMISSIONS | ownership.permissions(),
+                mode & ~PERMISSION_MASK | ownership.permissions(),
                 ownership.owner(),
                 ownership.group(),
                 isDirectory
-                        ? Abi.PAGE
+                        ? Abi.PAGE_SIZE
                         : node == loaderCache
                                 ? Math.ceilDiv(size, LOADER_CACHE_UNIT) * LOADER_CACHE_UNIT
                                 : size,
-                node.modified(),
-                node.changed(),
-                node.accessed());
+                node.mtime(),
+                node.ctime(),
+                node.atime());
     }
 
     private static int mode(Abi.Stat stat) {
-        return special(stat)
-                .map(it -> it.stat(stat.mode() & PERMISSIONS & ~FIFO_MARK).mode())
+        return specialType(stat)
+                .map(it -> it.stat(stat.mode() & PERMISSION_MASK & ~FIFO_MARK).mode())
                 .orElse(stat.mode());
     }
 
     private static int installedMode(Abi.Stat stat) {
-        return FileType.LINK.isOf(stat)
+        return FileType.LINK.matches(stat)
                 ? stat.mode()
-                : stat.mode() & ~PERMISSIONS
+                : stat.mode() & ~PERMISSION_MASK
                         | (OpenFlags.has(stat.mode(), HostFiles.OWNER_EXECUTE)
-                                ? Ownership.EXECUTABLE
-                                : Ownership.DATA);
+                                ? Ownership.EXECUTABLE_MODE
+                                : Ownership.DATA_FILE_MODE);
     }
 
     /// The compiled file that stands for a name in `__pycache__`; any other location unchanged.
     ///
     /// @param executable the guest's name of the program that asks
     public Location withBytecode(Location location, String executable) {
-        return PythonBytecode.named(location.name())
+        return PythonBytecode.parse(location.name())
                 .filter(_ -> !files.isContainer() && !exists(location))
                 .flatMap(it -> compile(it, executable))
                 .map(it -> new Location(location.name(), it.toString(), Mount.INSTALLED))
@@ -250,16 +250,19 @@ public final class GuestFileSystem {
         if (interpreter.mount() != Mount.INSTALLED || !exists(interpreter) || !exists(source)) {
             return Optional.empty();
         }
-        files.installed().addOpened(source);
+        files.installedFiles().addOpened(source);
         boolean isInstalled = source.mount() == Mount.INSTALLED;
-        return (isInstalled ? Optional.of(Path.of(source.real())) : files.original(source.name()))
+        return (isInstalled
+                        ? Optional.of(Path.of(source.realPath()))
+                        : files.templateOriginal(source.name()))
                 .flatMap(it ->
                         files.compiler()
-                                .compile(wanted, Path.of(interpreter.real()), it, !isInstalled));
+                                .compile(
+                                        wanted, Path.of(interpreter.realPath()), it, !isInstalled));
     }
 
-    private static Optional<FileType> special(Abi.Stat stat) {
-        return FileType.REGULAR.isOf(stat)
+    private static Optional<FileType> specialType(Abi.Stat stat) {
+        return FileType.REGULAR.matches(stat)
                         && OpenFlags.has(stat.mode(), SOCKET_MARK)
                         && stat.size() == 0
                 ? Optional.of(
@@ -267,39 +270,39 @@ public final class GuestFileSystem {
                 : Optional.empty();
     }
 
-    static int mark(FileType type) {
+    static int markerBit(FileType type) {
         return type == FileType.PIPE ? FIFO_MARK : type == FileType.SOCKET ? SOCKET_MARK : 0;
     }
 
     /// Creates an empty regular file, a Unix socket or a FIFO, as `mknod(2)`.
     public void makeNode(Location location, FileType type, int mode) {
         ErrnoException.failIf(exists(location), Errno.EEXIST);
-        entries.create(
+        entryOperations.create(
                 location,
                 type,
                 mode,
                 () ->
                         operations.create(
-                                location.real(),
+                                location.realPath(),
                                 () ->
-                                        real.call(
+                                        realSystem.call(
                                                 SystemCall.MKNODAT,
                                                 RealSystem.AT_FDCWD,
-                                                real.path(location.real()),
+                                                realSystem.storePath(location.realPath()),
                                                 FileType.REGULAR.stat(mode).mode(),
                                                 0)));
         if (type != FileType.REGULAR) {
-            handle(location).node().setSpecial(type);
+            handle(location).node().setSpecialType(type);
         }
     }
 
     /// The buffer of the FIFO at a location; empty for any other file.
     public Optional<Pipe> fifo(Location location) {
-        if (location.mount() == Mount.INSTALLED || statAt(location.real()) != 0) {
+        if (location.mount() == Mount.INSTALLED || statAt(location.realPath()) != 0) {
             return Optional.empty();
         }
-        var stat = Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
-        return special(stat)
+        var stat = Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE)));
+        return specialType(stat)
                 .filter(FileType.PIPE::equals)
                 .map(_ -> fifos.computeIfAbsent(node(stat), _ -> new Pipe()));
     }
@@ -317,7 +320,7 @@ public final class GuestFileSystem {
         if (writes) {
             requireWritable(location.mount());
         }
-        var inImage = files.inImage(location.name()).filter(_ -> !writes);
+        var inImage = files.imagePath(location.name()).filter(_ -> !writes);
         if (inImage.isPresent()) {
             return openInImage(location, inImage.get(), flags);
         }
@@ -336,41 +339,42 @@ public final class GuestFileSystem {
                         | (creates ? OpenFlags.CREATE : 0);
         LongSupplier open =
                 () ->
-                        real.call(
+                        realSystem.call(
                                 SystemCall.OPENAT,
                                 RealSystem.AT_FDCWD,
-                                real.path(location.real()),
+                                realSystem.storePath(location.realPath()),
                                 passed,
                                 mode);
         long descriptor =
                 creates
-                        ? entries.create(
+                        ? entryOperations.create(
                                 location,
                                 FileType.REGULAR,
                                 mode,
-                                () -> operations.create(location.real(), open::getAsLong))
+                                () -> operations.create(location.realPath(), open::getAsLong))
                         : ErrnoException.check(open.getAsLong());
         if (isTemporary) {
-            real.call(
+            realSystem.call(
                     SystemCall.FCHMOD,
                     descriptor,
                     files.isContainer() ? ContainerFiles.REAL_PERMISSIONS : mode);
-            own(files.created(inode(realStat(descriptor)), now()), mode);
+            assignToCaller(files.newNode(inode(realStat(descriptor)), now()), mode);
         }
         var stat = realStat(descriptor);
         int errno =
                 creates || isTemporary || location.mount() == Mount.INSTALLED
                         ? 0
-                        : obstacle(visible(stat, node(stat), location.mount()), node(stat), flags);
+                        : openErrno(
+                                guestStat(stat, node(stat), location.mount()), node(stat), flags);
         if (errno != 0) {
-            real.call(SystemCall.CLOSE, descriptor);
+            realSystem.call(SystemCall.CLOSE, descriptor);
             throw new ErrnoException(errno);
         }
-        descriptors.add(descriptor);
+        realDescriptors.add(descriptor);
         var file =
                 new OpenFile(this, descriptor, flags, stat, node(stat, location), location.mount());
-        files.installed().addOpened(location);
-        file.signal(Inotify.IN_OPEN);
+        files.installedFiles().addOpened(location);
+        file.emitEvent(Inotify.IN_OPEN);
         if (writes && OpenFlags.has(flags, OpenFlags.TRUNCATE) && stat.size() > 0) {
             file.truncate(0);
         }
@@ -380,21 +384,21 @@ public final class GuestFileSystem {
     private OpenFile openInImage(Location location, String path, int flags) {
         var node = files.uncopied(location.name());
         ErrnoException.failIf(OpenFlags.has(flags, Abi.O_DIRECTORY), Errno.ENOTDIR);
-        ErrnoException.check(-obstacle(stat(location), node, flags));
+        ErrnoException.check(-openErrno(stat(location), node, flags));
         long descriptor =
-                real.checked(
+                realSystem.checkedCall(
                         SystemCall.OPENAT,
                         RealSystem.AT_FDCWD,
-                        real.path(path),
+                        realSystem.storePath(path),
                         flags & OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC);
-        descriptors.add(descriptor);
+        realDescriptors.add(descriptor);
         var file = new OpenFile(this, descriptor, flags, realStat(descriptor), node, Mount.IMAGE);
-        file.signal(Inotify.IN_OPEN);
+        file.emitEvent(Inotify.IN_OPEN);
         return file;
     }
 
     /// Why an existing file cannot be opened, although the real kernel allows it; 0 if it can.
-    private int obstacle(Abi.Stat visible, FileNode node, int flags) {
+    private int openErrno(Abi.Stat visible, FileNode node, int flags) {
         int access = flags & OpenFlags.ACCESS_MODE;
         int needed =
                 (access == OpenFlags.WRITE_ONLY ? 0 : Credentials.READ)
@@ -402,7 +406,7 @@ public final class GuestFileSystem {
         if (OpenFlags.has(flags, OpenFlags.PATH)) {
             return 0;
         }
-        if (OpenFlags.has(flags, OpenFlags.CREATE) && FileType.DIRECTORY.isOf(visible)) {
+        if (OpenFlags.has(flags, OpenFlags.CREATE) && FileType.DIRECTORY.matches(visible)) {
             return Errno.EISDIR;
         }
         if (node.isReadOnly && access != OpenFlags.READ_ONLY) {
@@ -411,11 +415,11 @@ public final class GuestFileSystem {
         if (!mounts.caller().mayAccess(visible, needed)) {
             return Errno.EACCES;
         }
-        return FileType.SOCKET.isOf(visible) || FileType.PIPE.isOf(visible) ? Errno.ENXIO : 0;
+        return FileType.SOCKET.matches(visible) || FileType.PIPE.matches(visible) ? Errno.ENXIO : 0;
     }
 
     /// Gives a new file of a container to the caller.
-    FileNode own(FileNode node, int permissions) {
+    FileNode assignToCaller(FileNode node, int permissions) {
         if (files.isContainer()) {
             node.ownership =
                     new Ownership(
@@ -427,26 +431,28 @@ public final class GuestFileSystem {
     }
 
     /// An unnamed file in memory, as from `memfd_create(2)`.
-    public OpenFile anonymous() {
-        long descriptor = real.checked(SystemCall.MEMFD_CREATE, real.path("guest"), 1);
+    public OpenFile openAnonymous() {
+        long descriptor =
+                realSystem.checkedCall(SystemCall.MEMFD_CREATE, realSystem.storePath("guest"), 1);
         var stat = realStat(descriptor);
-        descriptors.add(descriptor);
+        realDescriptors.add(descriptor);
         return new OpenFile(
                 this,
                 descriptor,
                 OpenFlags.READ_WRITE,
                 stat,
-                own(files.created(inode(stat), now()), Ownership.EXECUTABLE),
+                assignToCaller(files.newNode(inode(stat), now()), Ownership.EXECUTABLE_MODE),
                 Mount.MEMORY);
     }
 
     public FileHandle handle(Location location) {
         if (files.isContainer() && files.uncopied(location.name()) != null) {
             return new FileHandle(
-                    location.real(), files.uncopied(location.name()), location.mount());
+                    location.realPath(), files.uncopied(location.name()), location.mount());
         }
         files.copyFile(location.name());
-        return new FileHandle(location.real(), node(realStat(location.real())), location.mount());
+        return new FileHandle(
+                location.realPath(), node(realStat(location.realPath())), location.mount());
     }
 
     static void requireWritable(Mount mount) {
@@ -459,11 +465,11 @@ public final class GuestFileSystem {
     }
 
     /// @param path a real name, or the link of a descriptor in `/proc`
-    void signal(FileNode file, String path, int event) {
+    void emitEvent(FileNode file, String path, int event) {
         if (events.isWatching()) {
-            events.signal(
+            events.emit(
                     file,
-                    path.startsWith("/proc/") ? real.readLink(path).orElse(path) : path,
+                    path.startsWith("/proc/") ? realSystem.readLink(path).orElse(path) : path,
                     event);
         }
     }
@@ -478,62 +484,70 @@ public final class GuestFileSystem {
                         node(realStat(MountTable.parent(path))),
                         path.substring(path.lastIndexOf('/') + 1),
                         node(stat),
-                        FileType.DIRECTORY.isOf(stat),
-                        stat.links() - disk.hiddenLinks(inode(stat))));
+                        FileType.DIRECTORY.matches(stat),
+                        stat.linkCount() - disk.hiddenLinkCount(inode(stat))));
     }
 
     /// The entries of an open directory in the order of their names, with the template's files.
     List<DirectoryEntry> list(OpenFile directory, long descriptor, long device) {
         var found = new TreeMap<String, DirectoryEntry>();
-        real.checked(SystemCall.LSEEK, descriptor, 0, 0);
+        realSystem.checkedCall(SystemCall.LSEEK, descriptor, 0, 0);
         for (long length = 1; length > 0; ) {
             length =
-                    real.checked(
-                            SystemCall.GETDENTS64, descriptor, real.buffer(), RealSystem.BUFFER);
-            DirectoryEntry.decode(Abi.struct(real.buffered(length)))
+                    realSystem.checkedCall(
+                            SystemCall.GETDENTS64,
+                            descriptor,
+                            realSystem.buffer(),
+                            RealSystem.BUFFER_SIZE);
+            DirectoryEntry.decode(Abi.struct(realSystem.copyOfBuffer(length)))
                     .forEach(entry -> found.put(entry.name(), entry));
         }
         if (directory.mount() == Mount.INSTALLED) {
-            found.remove(PythonBytecode.DIRECTORY);
+            found.remove(PythonBytecode.CACHE_DIRECTORY);
             found.replaceAll((name, entry) -> new DirectoryEntry(name, 1, entry.type()));
             return List.copyOf(found.values());
         }
         found.replaceAll((name, entry) -> {
             var node =
-                    files.node(new Disk.Inode(device, entry.inode()), HostFileSystem.INITIAL_TIME);
+                    files.node(
+                            new Disk.Inode(device, entry.inode()),
+                            HostFileSystem.INITIAL_MTIME_NANOS);
             return new DirectoryEntry(
-                    name, node.number(), node.special().map(FileType::code).orElse(entry.type()));
+                    name,
+                    node.inodeNumber(),
+                    node.specialType().map(FileType::code).orElse(entry.type()));
         });
         var prefix = directory.name().equals("/") ? "" : directory.name();
-        generated
+        generatedNames
                 .apply(prefix)
                 .forEach(name ->
                         found.putIfAbsent(
                                 name, new DirectoryEntry(name, 1, FileType.ANONYMOUS.code())));
-        files.below(prefix)
+        files.uncopiedBelow(prefix)
                 .forEach((name, node) -> {
                     var rest = name.substring(prefix.length() + 1);
                     if (rest.indexOf('/') < 0) {
                         found.put(
                                 rest,
-                                new DirectoryEntry(rest, node.number(), FileType.REGULAR.code()));
+                                new DirectoryEntry(
+                                        rest, node.inodeNumber(), FileType.REGULAR.code()));
                     }
                 });
         return List.copyOf(found.values());
     }
 
     void close(long descriptor) {
-        descriptors.remove(descriptor);
-        real.call(SystemCall.CLOSE, descriptor);
+        realDescriptors.remove(descriptor);
+        realSystem.call(SystemCall.CLOSE, descriptor);
     }
 
     /// Closes the real files that are still open.
     public void closeAll() {
-        List.copyOf(descriptors).forEach(this::close);
+        List.copyOf(realDescriptors).forEach(this::close);
     }
 
-    RealSystem real() {
-        return real;
+    RealSystem realSystem() {
+        return realSystem;
     }
 
     MountTable mounts() {
@@ -552,7 +566,7 @@ public final class GuestFileSystem {
         return clock.getAsLong();
     }
 
-    void lockReleased() {
+    void onLockReleased() {
         listener.run();
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 public abstract sealed class GuestSocket extends OpenFileDescription
         permits InetSocket, UnixSocket, NetlinkSocket {
     /// `rmem_default` and `wmem_default`, which equal their maximums.
-    static final int DEFAULT_BUFFER = 212_992;
+    static final int DEFAULT_BUFFER_SIZE = 212_992;
 
     private final Map<SocketOption, Integer> options = new EnumMap<>(SocketOption.class);
     private long readTimeout;
@@ -41,7 +41,7 @@ public abstract sealed class GuestSocket extends OpenFileDescription
     }
 
     /// The bytes that it has written, and that the peer has not yet taken (`SIOCOUTQ`).
-    public int outgoing() {
+    public int outgoingBytes() {
         return 0;
     }
 
@@ -49,22 +49,24 @@ public abstract sealed class GuestSocket extends OpenFileDescription
     public int option(SocketOption option) {
         boolean isBuffer = option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF;
         return isBuffer
-                ? Math.min(options.getOrDefault(option, DEFAULT_BUFFER / 2), DEFAULT_BUFFER)
-                : options.getOrDefault(option, option.initial());
+                ? Math.min(
+                        options.getOrDefault(option, DEFAULT_BUFFER_SIZE / 2), DEFAULT_BUFFER_SIZE)
+                : options.getOrDefault(option, option.defaultValue());
     }
 
     public void setOption(SocketOption option, int value) {
         options.put(
-                option, option.stored(value).orElseThrow(() -> new ErrnoException(Errno.EINVAL)));
+                option,
+                option.storedValue(value).orElseThrow(() -> new ErrnoException(Errno.EINVAL)));
     }
 
-    /// How many nanoseconds a call may wait for [#IN] or [#OUT]; 0 for no limit.
+    /// How many nanoseconds a call may wait for [#POLLIN] or [#POLLOUT]; 0 for no limit.
     public final long timeout(int event) {
-        return event == IN ? readTimeout : writeTimeout;
+        return event == POLLIN ? readTimeout : writeTimeout;
     }
 
     public final void setTimeout(int event, long nanos) {
-        if (event == IN) {
+        if (event == POLLIN) {
             readTimeout = nanos;
         } else {
             writeTimeout = nanos;

@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 public final class HostFiles {
     static final int OWNER_EXECUTE = 0x40;
 
-    private static final int NOT_OWNER = 0x3F;
-    private static final Set<PosixFilePermission> PRIVATE =
+    private static final int GROUP_OTHER_MASK = 0x3F;
+    private static final Set<PosixFilePermission> PRIVATE_PERMISSIONS =
             PosixFilePermissions.fromString("rwx------");
 
     private final String root;
-    private final String memory;
+    private final String sharedMemoryDirectory;
     private FileTemplate template;
 
     /// The files of the template that are not copied yet, by name.
@@ -45,9 +45,9 @@ public final class HostFiles {
     private final Map<Disk.Inode, FileNode> nodes = new HashMap<>(); // never iterated
 
     /// The real paths of the uncopied files that come from a snapshot, by name.
-    private final SortedMap<String, Path> restored = new TreeMap<>();
+    private final SortedMap<String, Path> restoredPaths = new TreeMap<>();
 
-    private final InstalledFiles installed = new InstalledFiles();
+    private final InstalledFiles installedFiles = new InstalledFiles();
     private final PythonBytecode.Compiler compiler;
 
     /// The files with which a container starts; empty for another host.
@@ -58,25 +58,25 @@ public final class HostFiles {
 
     /// The guests' names of the real files outside the root that stand for its files; never
     /// iterated.
-    private final Map<String, String> names = new HashMap<>();
+    private final Map<String, String> guestNames = new HashMap<>();
 
-    private int upgrades;
+    private int upgradeCount;
     private Set<String> templateFiles;
     private boolean mayDenySearch;
-    private long lastNumber = 1;
+    private long lastInodeNumber = 1;
 
     /// @param root the canonical real directory that is the host's `/`
-    /// @param memory a real directory for `/dev/shm`, which no disk model covers
+    /// @param sharedMemoryDirectory a real directory for `/dev/shm`, which no disk model covers
     public HostFiles(
             Path root,
-            Path memory,
+            Path sharedMemoryDirectory,
             FileTemplate template,
             Optional<ContainerRoot> image,
             PythonBytecode.Compiler compiler) {
         this.image = image;
         this.compiler = compiler;
         this.root = root.toString();
-        this.memory = memory.toString();
+        this.sharedMemoryDirectory = sharedMemoryDirectory.toString();
         this.template = template;
         applyTemplate();
     }
@@ -85,7 +85,7 @@ public final class HostFiles {
     public void applyTemplate() {
         templateFiles = null;
         uncopied.clear();
-        restored.clear();
+        restoredPaths.clear();
         nodes.clear();
         container = image.map(it -> new ContainerFiles(this, it)).orElse(null);
         var existing = new HashSet<>(Set.of("/"));
@@ -100,7 +100,8 @@ public final class HostFiles {
         for (var name : template.files()) {
             if (!existing.contains(MountTable.parent(name))
                     || Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
-                uncopied.put(name, new FileNode(++lastNumber, HostFileSystem.INITIAL_TIME));
+                uncopied.put(
+                        name, new FileNode(++lastInodeNumber, HostFileSystem.INITIAL_MTIME_NANOS));
             }
         }
     }
@@ -131,7 +132,10 @@ public final class HostFiles {
     /// @param erasure empties the real root
     public void replaceImage(ContainerRoot next, Runnable erasure) {
         try {
-            var before = snapshot(Path.of(memory).resolveSibling("upgrade" + ++upgrades));
+            var before =
+                    snapshot(
+                            Path.of(sharedMemoryDirectory)
+                                    .resolveSibling("upgrade" + ++upgradeCount));
             var after = next.copy();
             before.volumes().forEach(it -> after.mountVolume(it, before));
             erasure.run();
@@ -148,45 +152,45 @@ public final class HostFiles {
     }
 
     /// Makes the real directory ready for an operation on a name.
-    void reach(String name) {
+    void materialise(String name) {
         if (container != null) {
-            container.reach(name);
+            container.materialise(name);
         }
     }
 
     /// The real file of a container's image that stands for a name, until a guest changes it.
-    Optional<String> inImage(String name) {
+    Optional<String> imagePath(String name) {
         var path =
                 Optional.ofNullable(container)
                         .filter(_ -> uncopied.containsKey(name))
                         .map(it -> it.entry(name))
                         .filter(it -> it.origin() == ContainerRoot.Origin.IMAGE)
                         .map(ContainerRoot.Entry::source);
-        path.ifPresent(it -> names.put(it, name));
+        path.ifPresent(it -> guestNames.put(it, name));
         return path;
     }
 
     /// Where a copy of an image's executable is kept that names the image's dynamic linker. Linux
     /// names a process after its file, so the copy has the name of the original.
-    Optional<Path> relinked(String executable, String linker) {
+    Optional<Path> relinkedCopyPath(String executable, String linker) {
         var copy =
-                inImage(executable)
-                        .flatMap(one -> inImage(linker).map(other -> one + '\0' + other))
+                imagePath(executable)
+                        .flatMap(one -> imagePath(linker).map(other -> one + '\0' + other))
                         .map(it -> UUID.nameUUIDFromBytes(it.getBytes(StandardCharsets.UTF_8)))
                         .map(it ->
-                                Path.of(memory)
+                                Path.of(sharedMemoryDirectory)
                                         .resolveSibling(
                                                 "relinked/"
                                                         + it
                                                         + executable.substring(
                                                                 executable.lastIndexOf('/'))));
-        copy.ifPresent(it -> names.put(it.toString(), executable));
+        copy.ifPresent(it -> guestNames.put(it.toString(), executable));
         return copy;
     }
 
-    /// The guests' name of a real file from [#inImage] or [#relinked].
-    Optional<String> name(String real) {
-        return Optional.ofNullable(names.get(real));
+    /// The guests' name of a real file from [#imagePath] or [#relinkedCopyPath].
+    Optional<String> guestName(String real) {
+        return Optional.ofNullable(guestNames.get(real));
     }
 
     void addUncopied(String name, FileNode node) {
@@ -203,7 +207,7 @@ public final class HostFiles {
     }
 
     FileNode node(Path real) throws IOException {
-        return node(inode(real), HostFileSystem.INITIAL_TIME);
+        return node(inode(real), HostFileSystem.INITIAL_MTIME_NANOS);
     }
 
     /// Fills an empty root from a snapshot of a host with the same template.
@@ -213,8 +217,10 @@ public final class HostFiles {
             for (var file : all.skip(1).sorted().toList()) {
                 var name = "/" + snapshot.root().relativize(file);
                 if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                    uncopied.put(name, new FileNode(++lastNumber, HostFileSystem.INITIAL_TIME));
-                    restored.put(name, file);
+                    uncopied.put(
+                            name,
+                            new FileNode(++lastInodeNumber, HostFileSystem.INITIAL_MTIME_NANOS));
+                    restoredPaths.put(name, file);
                 } else {
                     Files.copy(
                             file,
@@ -231,7 +237,7 @@ public final class HostFiles {
     /// Replaces the files of the template by those of another one, as an upgrade does. Other files
     /// stay.
     public void replaceTemplate(FileTemplate next) {
-        List.copyOf(restored.keySet()).forEach(this::copyFile);
+        List.copyOf(restoredPaths.keySet()).forEach(this::copyFile);
         try {
             for (var name :
                     Stream.concat(template.files().stream(), template.links().keySet().stream())
@@ -267,9 +273,9 @@ public final class HostFiles {
     }
 
     /// The read-only directories of the template, each with its real path.
-    Map<String, String> readOnly() {
+    Map<String, String> readOnlyDirectories() {
         var all = new TreeMap<String, String>();
-        template.readOnly().forEach(name -> all.put(name, inTemplate(name)));
+        template.readOnly().forEach(name -> all.put(name, templatePath(name)));
         return all;
     }
 
@@ -279,7 +285,8 @@ public final class HostFiles {
     boolean makeDirectory(String name) {
         try {
             Files.createDirectory(
-                    Path.of(root + name), PosixFilePermissions.asFileAttribute(PRIVATE));
+                    Path.of(root + name),
+                    PosixFilePermissions.asFileAttribute(PRIVATE_PERMISSIONS));
             return true;
         } catch (FileAlreadyExistsException _) {
             return false;
@@ -292,7 +299,7 @@ public final class HostFiles {
     /// files of an image. Guests cannot tell.
     public void copyAll() {
         if (container != null) {
-            container.reachAll("");
+            container.materialiseTree("");
         }
         List.copyOf(uncopied.keySet()).stream()
                 .filter(it ->
@@ -304,17 +311,17 @@ public final class HostFiles {
     /// Copies a file, or all files below a directory, if they are not copied yet.
     void copy(String name) {
         if (container != null) {
-            container.reachAll(name);
+            container.materialiseTree(name);
         }
         copyFile(name);
-        List.copyOf(below(name).keySet()).forEach(this::copyFile);
+        List.copyOf(uncopiedBelow(name).keySet()).forEach(this::copyFile);
     }
 
     void copyFile(String name) {
         var node = uncopied.remove(name);
         if (node != null) {
             try {
-                var copy = Files.copy(Path.of(inTemplate(name)), Path.of(root + name));
+                var copy = Files.copy(Path.of(templatePath(name)), Path.of(root + name));
                 var ids = Files.readAttributes(copy, "unix:dev,ino,mode");
                 Files.setAttribute(
                         copy,
@@ -322,7 +329,7 @@ public final class HostFiles {
                         container == null
                                 ? visibleMode(name, (Integer) ids.get("mode"))
                                 : ContainerFiles.REAL_PERMISSIONS);
-                restored.remove(name);
+                restoredPaths.remove(name);
                 nodes.put(new Disk.Inode((Long) ids.get("dev"), (Long) ids.get("ino")), node);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -331,7 +338,7 @@ public final class HostFiles {
     }
 
     /// The files below a directory that are not copied yet, at any depth.
-    SortedMap<String, FileNode> below(String directory) {
+    SortedMap<String, FileNode> uncopiedBelow(String directory) {
         return uncopied.subMap(directory + '/', directory + (char) ('/' + 1));
     }
 
@@ -340,20 +347,23 @@ public final class HostFiles {
         return uncopied.get(name);
     }
 
-    String inTemplate(String name) {
+    String templatePath(String name) {
         if (container != null) {
             return container.entry(name).source();
         }
         var path =
-                (restored.containsKey(name) ? restored.get(name) : template.real(name)).toString();
-        installed.addResolved(path);
+                (restoredPaths.containsKey(name)
+                                ? restoredPaths.get(name)
+                                : template.realPath(name))
+                        .toString();
+        installedFiles.addResolved(path);
         return path;
     }
 
     /// The permissions of the group and of others follow the umask with which the template was
     /// checked out, so its files do not keep them.
     int visibleMode(String uncopiedName, int mode) {
-        return restored.containsKey(uncopiedName) ? mode : mode & ~NOT_OWNER;
+        return restoredPaths.containsKey(uncopiedName) ? mode : mode & ~GROUP_OTHER_MASK;
     }
 
     /// @param modified its time, if it is seen for the first time
@@ -361,28 +371,28 @@ public final class HostFiles {
         return nodes.computeIfAbsent(
                 inode,
                 _ -> {
-                    var node = new FileNode(++lastNumber, modified);
-                    node.ownership = container == null ? null : Ownership.ROOTS;
+                    var node = new FileNode(++lastInodeNumber, modified);
+                    node.ownership = container == null ? null : Ownership.ROOT_OWNED_DIRECTORY;
                     return node;
                 });
     }
 
     /// The real file system may have given a new file the number of a deleted one.
-    FileNode created(Disk.Inode inode, long time) {
+    FileNode newNode(Disk.Inode inode, long time) {
         nodes.remove(inode);
         return node(inode, time);
     }
 
     /// The template's version of a file, whatever has happened to the host's.
-    Optional<Path> original(String name) {
+    Optional<Path> templateOriginal(String name) {
         if (templateFiles == null) {
             templateFiles = new HashSet<>(template.files());
         }
-        return Optional.of(name).filter(templateFiles::contains).map(template::real);
+        return Optional.of(name).filter(templateFiles::contains).map(template::realPath);
     }
 
     /// A guest has set the permissions of a directory.
-    void directoryModeSet(int mode) {
+    void onDirectoryModeSet(int mode) {
         mayDenySearch |= (mode & OWNER_EXECUTE) == 0;
     }
 
@@ -391,8 +401,8 @@ public final class HostFiles {
         return mayDenySearch;
     }
 
-    public InstalledFiles installed() {
-        return installed;
+    public InstalledFiles installedFiles() {
+        return installedFiles;
     }
 
     PythonBytecode.Compiler compiler() {
@@ -403,7 +413,7 @@ public final class HostFiles {
         return root;
     }
 
-    String memory() {
-        return memory;
+    String sharedMemoryDirectory() {
+        return sharedMemoryDirectory;
     }
 }

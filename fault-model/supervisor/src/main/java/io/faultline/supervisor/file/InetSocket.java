@@ -15,8 +15,8 @@ import java.util.Optional;
 /// A native guest's TCP or UDP socket: adapts a socket of the simulated network to the file
 /// descriptor interface, and adds `MSG_PEEK` and the edges of `epoll`.
 public final class InetSocket extends GuestSocket {
-    private static final int LONGEST_DATAGRAM = 65_535;
-    private static final int STATES = ERROR | HANGUP | PEER_CLOSED;
+    private static final int MAX_DATAGRAM_BYTES = 65_535;
+    private static final int STATE_EVENTS = POLLERR | POLLHUP | POLLRDHUP;
 
     private final SocketCalls socket;
     private final Runnable listener;
@@ -24,19 +24,19 @@ public final class InetSocket extends GuestSocket {
 
     /// The address that it believes to have, if it is bound for IPv6 only; else null. Nothing can
     /// reach such a socket, so it takes no port from the network.
-    private Address unreachable;
+    private Address ipv6OnlyAddress;
 
     /// What was read with `MSG_PEEK`.
-    private byte[] peeked = {};
+    private byte[] peekedBytes = {};
 
     private int messageLength;
     private boolean isListening;
 
     /// The bytes that it has taken from the network, and those that had arrived at the last change.
-    private long taken;
+    private long bytesTaken;
 
-    private long arrived;
-    private int states = HANGUP;
+    private long bytesArrived;
+    private int lastStateEvents = POLLHUP;
 
     /// `SOCK_NOSPACE`: the program has found no room, so that new room is an edge.
     private boolean lacksRoom = true;
@@ -46,25 +46,25 @@ public final class InetSocket extends GuestSocket {
         this.isIpv6 = isIpv6;
         this.socket = socket;
         this.listener = listener;
-        socket.watch(this::signalEdges);
+        socket.addReadinessListener(this::signalEdges);
     }
 
     private void signalEdges() {
-        int events = socket.ready();
-        long before = arrived;
-        arrived = taken + socket.available();
+        int events = socket.readyEvents();
+        long before = bytesArrived;
+        bytesArrived = bytesTaken + socket.available();
         boolean hasInput =
-                arrived != before
+                bytesArrived != before
                         || isListening
                         || !isStream()
-                        || OpenFlags.has(events, IN) && socket.available() == 0;
-        boolean hasRoom = lacksRoom && OpenFlags.has(events, OUT);
+                        || OpenFlags.has(events, POLLIN) && socket.available() == 0;
+        boolean hasRoom = lacksRoom && OpenFlags.has(events, POLLOUT);
         lacksRoom &= !hasRoom;
-        if (states == (events & STATES)) {
-            changed((hasInput ? IN : 0) | (hasRoom ? OUT : 0));
+        if (lastStateEvents == (events & STATE_EVENTS)) {
+            recordModification((hasInput ? POLLIN : 0) | (hasRoom ? POLLOUT : 0));
         } else {
-            states = events & STATES;
-            changed();
+            lastStateEvents = events & STATE_EVENTS;
+            recordModification();
         }
     }
 
@@ -102,7 +102,7 @@ public final class InetSocket extends GuestSocket {
 
     public int bind(Address address) {
         if (isIpv6 && option(SocketOption.IPV6_V6ONLY) != 0) {
-            unreachable = address;
+            ipv6OnlyAddress = address;
             return 0;
         }
         return socket.bind(address.host(), address.port());
@@ -113,13 +113,13 @@ public final class InetSocket extends GuestSocket {
         return socket.connect(address.host(), address.port());
     }
 
-    public Address local() {
-        return unreachable == null ? socket.local() : unreachable;
+    public Address localAddress() {
+        return ipv6OnlyAddress == null ? socket.localAddress() : ipv6OnlyAddress;
     }
 
     /// Empty during a handshake, and once the connection has ended.
-    public Optional<Address> peer() {
-        return Optional.ofNullable(socket.remote())
+    public Optional<Address> peerAddress() {
+        return Optional.ofNullable(socket.remoteAddress())
                 .filter(_ -> !isStream() || tcp().info().hasPeer());
     }
 
@@ -139,18 +139,20 @@ public final class InetSocket extends GuestSocket {
 
     public void listen(int backlog) {
         ErrnoException.check(
-                unreachable == null ? tcp().listen(backlog < 0 ? Integer.MAX_VALUE : backlog) : 0);
+                ipv6OnlyAddress == null
+                        ? tcp().listen(backlog < 0 ? Integer.MAX_VALUE : backlog)
+                        : 0);
         isListening = true;
     }
 
     public InetSocket accept(int flags) {
         ErrnoException.failIf(!isListening, isStream() ? Errno.EINVAL : Errno.EOPNOTSUPP);
-        var connection = unreachable == null ? tcp().accept() : null;
+        var connection = ipv6OnlyAddress == null ? tcp().accept() : null;
         ErrnoException.failIf(connection == null, Errno.EAGAIN);
         var accepted = new InetSocket(connection, isIpv6, flags, listener);
-        accepted.setTimeout(IN, timeout(IN));
-        accepted.setTimeout(OUT, timeout(OUT));
-        accepted.states = connection.ready() & STATES;
+        accepted.setTimeout(POLLIN, timeout(POLLIN));
+        accepted.setTimeout(POLLOUT, timeout(POLLOUT));
+        accepted.lastStateEvents = connection.readyEvents() & STATE_EVENTS;
         accepted.lacksRoom = false;
         return accepted;
     }
@@ -158,49 +160,52 @@ public final class InetSocket extends GuestSocket {
     public int shutdown(boolean reading, boolean writing) {
         if (isListening) {
             isListening = !reading;
-            changed();
-            return unreachable == null ? tcp().shutdown(reading, writing) : 0;
+            recordModification();
+            return ipv6OnlyAddress == null ? tcp().shutdown(reading, writing) : 0;
         }
-        if (peer().isEmpty()) {
+        if (peerAddress().isEmpty()) {
             return -Errno.ENOTCONN;
         }
         return isStream() ? tcp().shutdown(reading, writing) : 0;
     }
 
     @Override
-    public int ready() {
-        int events = unreachable == null ? socket.ready() : 0;
-        lacksRoom |= !OpenFlags.has(events, OUT);
-        return events | (peeked.length > 0 ? IN : 0);
+    public int readyEvents() {
+        int events = ipv6OnlyAddress == null ? socket.readyEvents() : 0;
+        lacksRoom |= !OpenFlags.has(events, POLLOUT);
+        return events | (peekedBytes.length > 0 ? POLLIN : 0);
     }
 
     /// Whether it is connected, and a read would fail with `EAGAIN`.
     public boolean isDrained() {
-        return socket.remote() != null && (ready() & ~OUT) == 0;
+        return socket.remoteAddress() != null && (readyEvents() & ~POLLOUT) == 0;
     }
 
     @Override
     public byte[] read(int limit) {
         var bytes = peek(limit);
-        peeked = isStream() ? Arrays.copyOfRange(peeked, bytes.length, peeked.length) : new byte[0];
+        peekedBytes =
+                isStream()
+                        ? Arrays.copyOfRange(peekedBytes, bytes.length, peekedBytes.length)
+                        : new byte[0];
         return bytes;
     }
 
     @Override
     public byte[] peek(int limit) {
         int waiting = socket.available();
-        if (peeked.length == 0 || isStream() && peeked.length < limit && waiting > 0) {
+        if (peekedBytes.length == 0 || isStream() && peekedBytes.length < limit && waiting > 0) {
             int room =
                     isStream()
-                            ? Math.min(limit - peeked.length, Math.max(1, waiting))
-                            : LONGEST_DATAGRAM;
-            var more = Arrays.copyOf(peeked, peeked.length + room);
-            int count = (int) ErrnoException.check(socket.read(more, peeked.length, room));
-            peeked = Arrays.copyOf(more, peeked.length + count);
-            taken += count;
+                            ? Math.min(limit - peekedBytes.length, Math.max(1, waiting))
+                            : MAX_DATAGRAM_BYTES;
+            var more = Arrays.copyOf(peekedBytes, peekedBytes.length + room);
+            int count = (int) ErrnoException.check(socket.read(more, peekedBytes.length, room));
+            peekedBytes = Arrays.copyOf(more, peekedBytes.length + count);
+            bytesTaken += count;
         }
-        messageLength = isStream() ? 0 : peeked.length;
-        return Arrays.copyOf(peeked, Math.min(limit, peeked.length));
+        messageLength = isStream() ? 0 : peekedBytes.length;
+        return Arrays.copyOf(peekedBytes, Math.min(limit, peekedBytes.length));
     }
 
     @Override
@@ -217,14 +222,14 @@ public final class InetSocket extends GuestSocket {
 
     @Override
     public int available() {
-        return isStream() || peeked.length == 0
-                ? peeked.length + socket.available()
-                : peeked.length;
+        return isStream() || peekedBytes.length == 0
+                ? peekedBytes.length + socket.available()
+                : peekedBytes.length;
     }
 
     @Override
-    public int outgoing() {
-        return isStream() ? (int) tcp().info().unacknowledged() : 0;
+    public int outgoingBytes() {
+        return isStream() ? (int) tcp().info().unacknowledgedBytes() : 0;
     }
 
     @Override
@@ -234,8 +239,8 @@ public final class InetSocket extends GuestSocket {
 
     /// Data that was only peeked at is unread, so the connection is reset.
     @Override
-    protected void closed() {
-        if (peeked.length > 0) {
+    protected void onLastClose() {
+        if (peekedBytes.length > 0) {
             setOption(SocketOption.SO_LINGER, 0);
         }
         socket.close();

@@ -32,7 +32,7 @@ public final class Inotify extends OpenFileDescription {
     public static final int IN_DONT_FOLLOW = 0x200_0000;
 
     /// `/proc/sys/fs/inotify/max_queued_events`.
-    public static final int LONGEST_QUEUE = 16_384;
+    public static final int MAX_QUEUED_EVENTS = 16_384;
 
     private static final int IN_ALL_EVENTS = 0xFFF;
     private static final int IN_Q_OVERFLOW = 0x4000;
@@ -40,23 +40,26 @@ public final class Inotify extends OpenFileDescription {
     private static final int IN_MASK_CREATE = 0x1000_0000;
     private static final int IN_MASK_ADD = 0x2000_0000;
     private static final int IN_ONESHOT = 0x8000_0000;
-    private static final int HEADER = 16;
+    private static final int EVENT_HEADER_SIZE = 16;
 
     private final List<Inotify> instances;
     private final Map<FileNode, Watch> watches =
             new HashMap<>(); // searched only for unique numbers
     private final Deque<Event> events = new ArrayDeque<>();
-    private int lastNumber;
+    private int lastWatchDescriptor;
 
-    private record Watch(int number, int mask) {}
+    private record Watch(int descriptor, int mask) {}
 
-    private record Event(int watch, int mask, int cookie, String name) {
+    private record Event(int watchDescriptor, int mask, int cookie, String name) {
         /// As `struct inotify_event`.
         byte[] encode() {
             var text = GuestText.encode(name);
-            int length = name.isEmpty() ? 0 : Math.ceilDiv(text.length + 1, HEADER) * HEADER;
-            return Abi.struct(HEADER + length)
-                    .putInt(watch)
+            int length =
+                    name.isEmpty()
+                            ? 0
+                            : Math.ceilDiv(text.length + 1, EVENT_HEADER_SIZE) * EVENT_HEADER_SIZE;
+            return Abi.struct(EVENT_HEADER_SIZE + length)
+                    .putInt(watchDescriptor)
                     .putInt(mask)
                     .putInt(cookie)
                     .putInt(length)
@@ -73,52 +76,54 @@ public final class Inotify extends OpenFileDescription {
     }
 
     /// As `inotify_add_watch(2)`.
-    public int watch(FileNode file, int mask) {
+    public int addWatch(FileNode file, int mask) {
         ErrnoException.failIf(mask == 0, Errno.EINVAL);
         var old = watches.get(file);
         ErrnoException.failIf(old != null && OpenFlags.has(mask, IN_MASK_CREATE), Errno.EEXIST);
         var watch =
                 old == null
-                        ? new Watch(++lastNumber, mask)
+                        ? new Watch(++lastWatchDescriptor, mask)
                         : new Watch(
-                                old.number,
+                                old.descriptor,
                                 OpenFlags.has(mask, IN_MASK_ADD) ? old.mask | mask : mask);
         watches.put(file, watch);
-        return watch.number;
+        return watch.descriptor;
     }
 
-    public void unwatch(int number) {
-        ErrnoException.failIf(!watches.values().removeIf(it -> it.number == number), Errno.EINVAL);
+    public void removeWatch(int number) {
+        ErrnoException.failIf(
+                !watches.values().removeIf(it -> it.descriptor == number), Errno.EINVAL);
         add(new Event(number, IN_IGNORED, 0, ""));
     }
 
     /// @param name of an entry of the watched directory; empty for the watched file itself
-    void signal(FileNode file, int mask, int cookie, String name) {
+    void emit(FileNode file, int mask, int cookie, String name) {
         var watch = watches.get(file);
         if (watch == null) {
             return;
         }
         boolean isWanted = OpenFlags.has(watch.mask & IN_ALL_EVENTS, mask);
         if (isWanted) {
-            add(new Event(watch.number, mask, cookie, name));
+            add(new Event(watch.descriptor, mask, cookie, name));
         }
         if (mask == IN_DELETE_SELF || isWanted && OpenFlags.has(watch.mask, IN_ONESHOT)) {
-            unwatch(watch.number);
+            removeWatch(watch.descriptor);
         }
     }
 
     /// Linux merges an event with an equal one before it.
     private void add(Event event) {
-        var queued = events.size() < LONGEST_QUEUE ? event : new Event(-1, IN_Q_OVERFLOW, 0, "");
+        var queued =
+                events.size() < MAX_QUEUED_EVENTS ? event : new Event(-1, IN_Q_OVERFLOW, 0, "");
         if (!queued.equals(events.peekLast())) {
             events.add(queued);
-            changed(IN);
+            recordModification(POLLIN);
         }
     }
 
     @Override
-    public int ready() {
-        return events.isEmpty() ? 0 : IN;
+    public int readyEvents() {
+        return events.isEmpty() ? 0 : POLLIN;
     }
 
     @Override
@@ -138,7 +143,7 @@ public final class Inotify extends OpenFileDescription {
     }
 
     @Override
-    protected void closed() {
+    protected void onLastClose() {
         instances.remove(this);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 /// a run does not depend on where its user has installed it.
 public final class Installations {
 
-    private static final List<String> SYSTEM =
+    private static final List<String> SYSTEM_DIRECTORIES =
             List.of(
                     "/usr",
                     "/bin",
@@ -41,7 +41,7 @@ public final class Installations {
 
     /// Whether a guest's path belongs to the operating system of the real machine.
     public static boolean isSystem(String name) {
-        for (var directory : SYSTEM) {
+        for (var directory : SYSTEM_DIRECTORIES) {
             if (MountTable.isBelow(directory, name)) {
                 return true;
             }
@@ -55,7 +55,7 @@ public final class Installations {
     }
 
     /// The guest's name for a real path; the path itself if it is in no mounted directory.
-    public String name(Path real) {
+    public String guestName(Path real) {
         var path = real.toString();
         for (var mount : mounts.entrySet()) {
             if (MountTable.isBelow(mount.getValue(), path)) {

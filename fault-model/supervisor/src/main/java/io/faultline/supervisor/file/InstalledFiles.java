@@ -12,28 +12,28 @@ public final class InstalledFiles {
     /// It grows with every library that is installed.
     public static final String LOADER_CACHE = "/etc/ld.so.cache";
 
-    private final Map<String, String> opened = new HashMap<>();
-    private final Set<String> resolved = new HashSet<>();
+    private final Map<String, String> openedPaths = new HashMap<>();
+    private final Set<String> resolvedPaths = new HashSet<>();
 
     /// The real paths of the files and directories that guests have opened, by the guests' names.
-    public Map<String, String> opened() {
-        return Collections.unmodifiableMap(opened);
+    public Map<String, String> openedPaths() {
+        return Collections.unmodifiableMap(openedPaths);
     }
 
     /// The real paths that guests have looked up, whether they exist or not. They include the files
     /// of the template.
-    public Set<String> resolved() {
-        return Collections.unmodifiableSet(resolved);
+    public Set<String> resolvedPaths() {
+        return Collections.unmodifiableSet(resolvedPaths);
     }
 
     void addOpened(MountTable.Location location) {
         if (location.mount() == MountTable.Mount.INSTALLED
-                && !PythonBytecode.isCached(location.name())) {
-            opened.put(location.name(), location.real());
+                && !PythonBytecode.isCachePath(location.name())) {
+            openedPaths.put(location.name(), location.realPath());
         }
     }
 
     void addResolved(String real) {
-        resolved.add(real);
+        resolvedPaths.add(real);
     }
 }

@@ -27,7 +27,7 @@ public final class MountTable {
     private static final String PRIVATE_KEYS = "/etc/ssl/private";
 
     /// The real path of a hidden file.
-    private static final String ABSENT = "/proc/self/absent";
+    private static final String HIDDEN_FILE_PATH = "/proc/self/absent";
 
     private static final List<String> DIRECTORIES =
             List.of(
@@ -41,24 +41,24 @@ public final class MountTable {
                     "/dev");
 
     /// `MAXSYMLINKS` of Linux.
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_SYMLINKS = 40;
 
-    private final RealSystem real;
+    private final RealSystem realSystem;
     private final HostFiles files;
 
     /// Real directories that guests see read-only under another name, by that name.
-    private final Map<String, String> bound;
+    private final Map<String, String> bindMounts;
 
     /// The names of the installations by their real paths. Each such path is a link to its name,
     /// because the files of an installation often contain it.
-    private final Map<String, String> realNames = new HashMap<>(); // never iterated
+    private final Map<String, String> namesByRealPath = new HashMap<>(); // never iterated
 
-    private final Map<String, Optional<String>> links = new HashMap<>(); // never iterated
+    private final Map<String, Optional<String>> linkTargetCache = new HashMap<>(); // never iterated
 
     /// The directories of a container that paths have passed through; never iterated.
-    private final Map<String, FileNode> directories = new HashMap<>();
+    private final Map<String, FileNode> directoryCache = new HashMap<>();
 
-    private Credentials caller = Credentials.SERVICE;
+    private Credentials caller = Credentials.SERVICE_USER;
 
     /// Where a file is.
     public enum Mount {
@@ -74,16 +74,17 @@ public final class MountTable {
     }
 
     /// @param name absolute, without `.`, `..` and symbolic links
-    /// @param real where the file really is
-    public record Location(String name, String real, Mount mount) {}
+    /// @param realPath where the file really is
+    public record Location(String name, String realPath, Mount mount) {}
 
     /// @param installations as for [Installations]
-    public MountTable(RealSystem real, HostFiles files, List<Path> installations) {
-        this.real = real;
+    public MountTable(RealSystem realSystem, HostFiles files, List<Path> installations) {
+        this.realSystem = realSystem;
         this.files = files;
-        this.bound = files.readOnly();
+        this.bindMounts = files.readOnlyDirectories();
         if (files.isContainer()) {
-            node(files.memory()).orElseThrow().ownership = Ownership.SHARED;
+            node(files.sharedMemoryDirectory()).orElseThrow().ownership =
+                    Ownership.WORLD_WRITABLE_DIRECTORY;
             return;
         }
         DIRECTORIES.forEach(this::makeDirectories);
@@ -106,10 +107,10 @@ public final class MountTable {
     }
 
     private void mount(String name, String directory) {
-        bound.put(name, directory);
+        bindMounts.put(name, directory);
         makeDirectories(name);
         if (!name.equals(directory)) {
-            realNames.put(directory, name);
+            namesByRealPath.put(directory, name);
             makeDirectories(parent(directory));
             files.makeLink(directory, name);
         }
@@ -151,7 +152,7 @@ public final class MountTable {
                 if (target.isEmpty()) {
                     reached = next;
                 } else {
-                    ErrnoException.failIf(++followed > MOST_LINKS, Errno.ELOOP);
+                    ErrnoException.failIf(++followed > MAX_SYMLINKS, Errno.ELOOP);
                     Arrays.asList(target.get().split(ROOT)).reversed().forEach(rest::addFirst);
                     reached = target.get().startsWith(ROOT) ? ROOT : reached;
                 }
@@ -164,9 +165,9 @@ public final class MountTable {
     private void requireSearchable(Location directory) {
         ErrnoException.failIf(
                 directory.mount != Mount.INSTALLED
-                        && stat(directory.real)
+                        && stat(directory.realPath)
                                 .filter(it ->
-                                        FileType.DIRECTORY.isOf(it)
+                                        FileType.DIRECTORY.matches(it)
                                                 && (it.mode() & HostFiles.OWNER_EXECUTE) == 0)
                                 .isPresent(),
                 Errno.EACCES);
@@ -175,11 +176,11 @@ public final class MountTable {
     private void requireSearchableInContainer(String name) {
         if (!caller.capabilities().has(Capabilities.DAC_OVERRIDE)) {
             var directory =
-                    directories.computeIfAbsent(
+                    directoryCache.computeIfAbsent(
                             name,
                             _ ->
-                                    stat(locate(name).real)
-                                            .filter(FileType.DIRECTORY::isOf)
+                                    stat(locate(name).realPath)
+                                            .filter(FileType.DIRECTORY::matches)
                                             .map(this::node)
                                             .orElse(null));
             ErrnoException.failIf(
@@ -190,19 +191,19 @@ public final class MountTable {
     }
 
     private Optional<Abi.Stat> stat(String path) {
-        return real.call(
+        return realSystem.call(
                                 SystemCall.NEWFSTATAT,
                                 RealSystem.AT_FDCWD,
-                                real.path(path),
-                                real.buffer(),
+                                realSystem.storePath(path),
+                                realSystem.buffer(),
                                 Flag.AT_SYMLINK_NOFOLLOW.bit())
                         == 0
-                ? Optional.of(Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE))))
+                ? Optional.of(Abi.Stat.decode(Abi.struct(realSystem.copyOfBuffer(Abi.STAT_SIZE))))
                 : Optional.empty();
     }
 
     private FileNode node(Abi.Stat stat) {
-        return files.node(GuestFileSystem.inode(stat), HostFileSystem.INITIAL_TIME);
+        return files.node(GuestFileSystem.inode(stat), HostFileSystem.INITIAL_MTIME_NANOS);
     }
 
     private Optional<FileNode> node(String path) {
@@ -211,71 +212,74 @@ public final class MountTable {
 
     /// The target of a symbolic link; empty for any other file.
     public Optional<String> linkTarget(String name) {
-        return links.computeIfAbsent(name, this::readLink);
+        return linkTargetCache.computeIfAbsent(name, this::readLink);
     }
 
     private Optional<String> readLink(String name) {
-        if (realNames.containsKey(name)) {
-            return Optional.of(realNames.get(name));
+        if (namesByRealPath.containsKey(name)) {
+            return Optional.of(namesByRealPath.get(name));
         }
         var location = locate(name);
-        var target = real.readLink(location.real).map(HostFileSystem::target);
+        var target = realSystem.readLink(location.realPath).map(HostFileSystem::linkTarget);
         if (files.isContainer() && target.isPresent()) {
-            return node(location.real).map(it -> it.linkTarget).or(() -> target);
+            return node(location.realPath).map(it -> it.linkTarget).or(() -> target);
         }
-        return location.mount == Mount.INSTALLED ? target.map(this::name) : target;
+        return location.mount == Mount.INSTALLED ? target.map(this::guestName) : target;
     }
 
     /// A symbolic link may have been created, moved or deleted.
-    void forgetLinks() {
-        links.clear();
-        directories.clear();
+    void clearLinkCache() {
+        linkTargetCache.clear();
+        directoryCache.clear();
     }
 
     void forgetDirectory(String name) {
-        directories.remove(name);
+        directoryCache.remove(name);
     }
 
     Location locate(String name) {
-        files.reach(name);
+        files.materialise(name);
         if (!files.isContainer() && Installations.isSystem(name)) {
-            return installed(name, name);
+            return installedLocation(name, name);
         }
-        for (var mount : bound.entrySet()) {
+        for (var mount : bindMounts.entrySet()) {
             if (isBelow(mount.getKey(), name)) {
-                return installed(name, mount.getValue() + name.substring(mount.getKey().length()));
+                return installedLocation(
+                        name, mount.getValue() + name.substring(mount.getKey().length()));
             }
         }
         if (isBelow(SHARED_MEMORY, name)) {
             return new Location(
-                    name, files.memory() + name.substring(SHARED_MEMORY.length()), Mount.MEMORY);
+                    name,
+                    files.sharedMemoryDirectory() + name.substring(SHARED_MEMORY.length()),
+                    Mount.MEMORY);
         }
         return new Location(
                 name, name.equals(ROOT) ? files.root() : files.root() + name, Mount.DISK);
     }
 
-    private Location installed(String name, String path) {
-        if (PythonBytecode.isCached(name) || isBelow(PRIVATE_KEYS, name)) {
-            return new Location(name, ABSENT, Mount.INSTALLED);
+    private Location installedLocation(String name, String path) {
+        if (PythonBytecode.isCachePath(name) || isBelow(PRIVATE_KEYS, name)) {
+            return new Location(name, HIDDEN_FILE_PATH, Mount.INSTALLED);
         }
-        files.installed().addResolved(path);
+        files.installedFiles().addResolved(path);
         return new Location(name, path, Mount.INSTALLED);
     }
 
     /// The guest's path for a real path.
-    public String name(String path) {
+    public String guestName(String path) {
         if (isBelow(files.root(), path)) {
             return path.equals(files.root()) ? ROOT : path.substring(files.root().length());
         }
-        if (isBelow(files.memory(), path)) {
-            return SHARED_MEMORY + path.substring(files.memory().length());
+        if (isBelow(files.sharedMemoryDirectory(), path)) {
+            return SHARED_MEMORY + path.substring(files.sharedMemoryDirectory().length());
         }
-        for (var mount : bound.entrySet()) {
+        for (var mount : bindMounts.entrySet()) {
             if (isBelow(mount.getValue(), path)) {
                 return mount.getKey() + path.substring(mount.getValue().length());
             }
         }
-        return files.name(path).orElse(path);
+        return files.guestName(path).orElse(path);
     }
 
     static boolean isBelow(String directory, String name) {

@@ -31,21 +31,26 @@ public final class NetlinkSocket extends GuestSocket {
     private static final int IFLA_IFNAME = 3;
 
     private static final int IFLA_MTU = 4;
-    private static final int HEADER = 16;
-    private static final int LONGEST_BODY = 64;
+    private static final int HEADER_SIZE = 16;
+    private static final int MAX_BODY_BYTES = 64;
 
     private final List<NetworkInterface> interfaces;
     private final int port;
-    private final IntSupplier refusal;
+    private final IntSupplier unsupportedRequestHandler;
     private byte[] reply = {};
     private int messageLength;
 
     /// @param port the id of its process
-    /// @param refusal reports any other request, and returns its error number
-    public NetlinkSocket(int address, int port, int flags, IntSupplier refusal, Runnable listener) {
+    /// @param unsupportedRequestHandler reports any other request, and returns its error number
+    public NetlinkSocket(
+            int address,
+            int port,
+            int flags,
+            IntSupplier unsupportedRequestHandler,
+            Runnable listener) {
         super(flags, listener);
         this.port = port;
-        this.refusal = refusal;
+        this.unsupportedRequestHandler = unsupportedRequestHandler;
         interfaces = NetworkInterface.of(address);
     }
 
@@ -69,25 +74,26 @@ public final class NetlinkSocket extends GuestSocket {
     }
 
     @Override
-    public int ready() {
-        return reply.length > 0 ? IN | OUT : OUT;
+    public int readyEvents() {
+        return reply.length > 0 ? POLLIN | POLLOUT : POLLOUT;
     }
 
     @Override
     public int write(byte[] data) {
-        ErrnoException.failIf(data.length < HEADER, Errno.EINVAL);
+        ErrnoException.failIf(data.length < HEADER_SIZE, Errno.EINVAL);
         var request = Abi.struct(data);
         short type = request.getShort(4);
         int sequence = request.getInt(8);
-        var messages = Abi.struct(Abi.PAGE);
+        var messages = Abi.struct(Abi.PAGE_SIZE);
         if (type == RTM_GETLINK || type == RTM_GETADDR) {
             boolean wantsIpv6 =
-                    data.length > HEADER && data[HEADER] == AddressFamily.AF_INET6.number();
+                    data.length > HEADER_SIZE
+                            && data[HEADER_SIZE] == AddressFamily.AF_INET6.number();
             for (var each : interfaces) {
                 if (type == RTM_GETLINK) {
-                    append(messages, RTM_NEWLINK, sequence, link(each));
+                    append(messages, RTM_NEWLINK, sequence, linkMessage(each));
                 } else if (!wantsIpv6) {
-                    append(messages, RTM_NEWADDR, sequence, address(each));
+                    append(messages, RTM_NEWADDR, sequence, addressMessage(each));
                 }
             }
             append(messages, NLMSG_DONE, sequence, Abi.struct(Integer.BYTES).putInt(0));
@@ -96,16 +102,18 @@ public final class NetlinkSocket extends GuestSocket {
                     messages,
                     NLMSG_ERROR,
                     sequence,
-                    Abi.struct(LONGEST_BODY).putInt(-refusal.getAsInt()).put(data, 0, HEADER));
+                    Abi.struct(MAX_BODY_BYTES)
+                            .putInt(-unsupportedRequestHandler.getAsInt())
+                            .put(data, 0, HEADER_SIZE));
         }
         reply = Arrays.copyOf(messages.array(), messages.position());
-        changed(IN);
+        recordModification(POLLIN);
         return data.length;
     }
 
-    private static ByteBuffer link(NetworkInterface each) {
+    private static ByteBuffer linkMessage(NetworkInterface each) {
         var body =
-                Abi.struct(LONGEST_BODY)
+                Abi.struct(MAX_BODY_BYTES)
                         .putShort((short) 0)
                         .putShort((short) each.hardwareType())
                         .putInt(each.index())
@@ -117,11 +125,11 @@ public final class NetlinkSocket extends GuestSocket {
         return body;
     }
 
-    private static ByteBuffer address(NetworkInterface each) {
+    private static ByteBuffer addressMessage(NetworkInterface each) {
         var body =
-                Abi.struct(LONGEST_BODY)
+                Abi.struct(MAX_BODY_BYTES)
                         .put((byte) AddressFamily.AF_INET.number())
-                        .put((byte) NetworkInterface.PREFIX)
+                        .put((byte) NetworkInterface.PREFIX_LENGTH)
                         .putShort((short) 0)
                         .putInt(each.index());
         var address = ByteBuffer.allocate(Integer.BYTES).putInt(each.address()).array();
@@ -139,7 +147,7 @@ public final class NetlinkSocket extends GuestSocket {
     }
 
     private void append(ByteBuffer messages, short type, int sequence, ByteBuffer body) {
-        messages.putInt(HEADER + body.position()).putShort(type).putShort(NLM_F_MULTI);
+        messages.putInt(HEADER_SIZE + body.position()).putShort(type).putShort(NLM_F_MULTI);
         messages.putInt(sequence).putInt(port).put(body.flip());
     }
 

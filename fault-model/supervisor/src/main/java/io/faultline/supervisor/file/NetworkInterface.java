@@ -12,9 +12,9 @@ import java.util.List;
 public record NetworkInterface(
         int index, String name, int flags, int address, int mtu, int hardwareType) {
     /// The length of the network prefix, which is that of 127.0.0.0/8 and 10.0.0.0/8.
-    public static final int PREFIX = 8;
+    public static final int PREFIX_LENGTH = 8;
 
-    public static final int NETMASK = -1 << Integer.SIZE - PREFIX;
+    public static final int NETMASK = -1 << Integer.SIZE - PREFIX_LENGTH;
 
     /// `IFF_UP` and `IFF_RUNNING`, with `IFF_LOOPBACK`, or `IFF_BROADCAST` and `IFF_MULTICAST`.
     private static final int LOOPBACK_FLAGS = 0x49;
@@ -32,7 +32,7 @@ public record NetworkInterface(
     }
 
     /// The interface through which a host reaches a peer.
-    public static NetworkInterface towards(int peer, int ownAddress) {
+    public static NetworkInterface forPeer(int peer, int ownAddress) {
         return of(ownAddress).get(Address.isLoopback(peer) ? 0 : 1);
     }
 

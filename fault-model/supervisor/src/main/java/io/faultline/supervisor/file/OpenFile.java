@@ -19,32 +19,32 @@ import java.util.function.IntConsumer;
 /// A regular file or directory that a native guest has opened. The supervisor holds the real
 /// descriptor, and performs the reads, writes and syncs through the host's [FileOperations].
 public final class OpenFile extends SeekableFile implements Directory {
-    private final GuestFileSystem system;
-    private final RealSystem real;
+    private final GuestFileSystem fileSystem;
+    private final RealSystem realSystem;
     private final long descriptor;
     private final Disk.Inode inode;
     private final FileNode node;
     private final Mount mount;
     private final boolean isDirectory;
-    private final Disk.OpenFile opened;
+    private final Disk.OpenFile diskFile;
     private List<DirectoryEntry> entries = List.of();
 
     OpenFile(
-            GuestFileSystem system,
+            GuestFileSystem fileSystem,
             long descriptor,
             int flags,
             Abi.Stat stat,
             FileNode node,
             Mount mount) {
         super(flags & ~(OpenFlags.CREATE | OpenFlags.EXCLUSIVE | OpenFlags.TRUNCATE));
-        this.system = system;
-        this.real = system.real();
+        this.fileSystem = fileSystem;
+        this.realSystem = fileSystem.realSystem();
         this.descriptor = descriptor;
         this.inode = GuestFileSystem.inode(stat);
         this.node = node;
         this.mount = mount;
-        this.isDirectory = FileType.DIRECTORY.isOf(stat);
-        this.opened = system.disk().open();
+        this.isDirectory = FileType.DIRECTORY.matches(stat);
+        this.diskFile = fileSystem.disk().open();
     }
 
     public FileNode node() {
@@ -62,7 +62,7 @@ public final class OpenFile extends SeekableFile implements Directory {
 
     /// The same for a child process of this JVM.
     public String pathForChildren() {
-        return "/proc/" + real.call(SystemCall.GETPID) + "/fd/" + descriptor;
+        return "/proc/" + realSystem.call(SystemCall.GETPID) + "/fd/" + descriptor;
     }
 
     public FileHandle handle() {
@@ -76,9 +76,10 @@ public final class OpenFile extends SeekableFile implements Directory {
     /// Linux names a file of `O_TMPFILE` after its real inode number.
     @Override
     public String name() {
-        return system.mounts()
-                .name(real.readLink(path()).orElseThrow())
-                .replace("/#" + inode.number() + " ", "/#" + node.number() + " ");
+        return fileSystem
+                .mounts()
+                .guestName(realSystem.readLink(path()).orElseThrow())
+                .replace("/#" + inode.number() + " ", "/#" + node.inodeNumber() + " ");
     }
 
     @Override
@@ -89,34 +90,34 @@ public final class OpenFile extends SeekableFile implements Directory {
     /// Releases the locks of a process or description.
     public void unlockAll(Object owner) {
         if (node.unlockAll(owner)) {
-            system.lockReleased();
+            fileSystem.onLockReleased();
         }
     }
 
-    void signal(int event) {
-        system.signal(node, path(), event);
+    void emitEvent(int event) {
+        fileSystem.emitEvent(node, path(), event);
     }
 
     @Override
     public long size() {
-        return real.checked(SystemCall.LSEEK, descriptor, 0, 2);
+        return realSystem.checkedCall(SystemCall.LSEEK, descriptor, 0, 2);
     }
 
     @Override
     public Abi.Stat stat() {
-        return system.visible(system.realStat(descriptor), node, mount);
+        return fileSystem.guestStat(fileSystem.realStat(descriptor), node, mount);
     }
 
     @Override
     public byte[] readAt(long from, int limit) {
         if (mount == Mount.DISK) {
-            ErrnoException.check(system.operations().beforeReading(inode, path()));
+            ErrnoException.check(fileSystem.operations().beforeReading(inode, path()));
         }
         var first = readChunk(from, limit);
         if (first.length > 0) {
-            signal(Inotify.IN_ACCESS);
+            emitEvent(Inotify.IN_ACCESS);
         }
-        if (first.length < RealSystem.BUFFER) {
+        if (first.length < RealSystem.BUFFER_SIZE) {
             return first;
         }
         var all = new ByteArrayOutputStream();
@@ -129,12 +130,12 @@ public final class OpenFile extends SeekableFile implements Directory {
     }
 
     private byte[] readChunk(long from, int limit) {
-        return real.buffered(
-                real.checked(
+        return realSystem.copyOfBuffer(
+                realSystem.checkedCall(
                         SystemCall.PREAD64,
                         descriptor,
-                        real.buffer(),
-                        Math.min(limit, RealSystem.BUFFER),
+                        realSystem.buffer(),
+                        Math.min(limit, RealSystem.BUFFER_SIZE),
                         from));
     }
 
@@ -142,30 +143,36 @@ public final class OpenFile extends SeekableFile implements Directory {
     public int writeAt(long from, byte[] data) {
         ErrnoException.failIf(from < 0, Errno.EINVAL);
         return (int)
-                changed(
+                recordModification(
                         mount == Mount.DISK
-                                ? system.operations()
+                                ? fileSystem
+                                        .operations()
                                         .write(
                                                 inode,
                                                 path(),
                                                 from,
                                                 data.length,
-                                                length -> store(from, data, (int) length))
-                                : store(from, data, data.length));
+                                                length -> writeToRealFile(from, data, (int) length))
+                                : writeToRealFile(from, data, data.length));
     }
 
-    private int store(long from, byte[] data, int length) {
+    private int writeToRealFile(long from, byte[] data, int length) {
         for (int done = 0; done < length; ) {
-            int count = Math.min(length - done, RealSystem.BUFFER);
-            real.fillBuffer(data, done, count);
+            int count = Math.min(length - done, RealSystem.BUFFER_SIZE);
+            realSystem.fillBuffer(data, done, count);
             long written =
-                    real.call(SystemCall.PWRITE64, descriptor, real.buffer(), count, from + done);
+                    realSystem.call(
+                            SystemCall.PWRITE64,
+                            descriptor,
+                            realSystem.buffer(),
+                            count,
+                            from + done);
             ErrnoException.failIf(written == -Errno.EFBIG, Errno.EFBIG);
             if (written <= 0) {
                 throw new UncheckedIOException(
                         new IOException(
                                 "a simulated host's file cannot be written to the real disk: "
-                                        + Errno.text((int) -written)));
+                                        + Errno.message((int) -written)));
             }
             done += (int) written;
         }
@@ -175,24 +182,24 @@ public final class OpenFile extends SeekableFile implements Directory {
     public void truncate(long length) {
         ErrnoException.failIf(length < 0 || !isWritable(), Errno.EINVAL);
         FileOperations.Call<RuntimeException> call =
-                () -> real.checked(SystemCall.FTRUNCATE, descriptor, length);
-        changed(
+                () -> realSystem.checkedCall(SystemCall.FTRUNCATE, descriptor, length);
+        recordModification(
                 mount == Mount.DISK
-                        ? system.operations().resize(inode, path(), length, call)
+                        ? fileSystem.operations().resize(inode, path(), length, call)
                         : call.run());
     }
 
     /// Reserves the blocks of a range, without changing the length.
     public void reserve(long from, long length) {
         if (mount == Mount.DISK) {
-            ErrnoException.check(system.operations().reserve(inode, path(), from, length));
+            ErrnoException.check(fileSystem.operations().reserve(inode, path(), from, length));
         }
     }
 
-    private long changed(long result) {
+    private long recordModification(long result) {
         ErrnoException.check(result);
-        node.touch(system.now());
-        signal(Inotify.IN_MODIFY);
+        node.touch(fileSystem.now());
+        emitEvent(Inotify.IN_MODIFY);
         return result;
     }
 
@@ -200,14 +207,14 @@ public final class OpenFile extends SeekableFile implements Directory {
     ///
     /// @param finished receives 0 or a negated error number, in a later event
     public void sync(Disk.SyncMode mode, long from, long length, IntConsumer finished) {
-        opened.force(inode, path(), mode, from, length, finished);
+        diskFile.fsync(inode, path(), mode, from, length, finished);
     }
 
     /// Notifies the disk that a guest has mapped a part of the file for writing.
     ///
     /// @param key stands for the mapping's address, and is unique on the host
-    public void map(long from, long length, long key) {
-        opened.map(inode, path(), from, length, key);
+    public void registerMapping(long from, long length, long key) {
+        diskFile.map(inode, path(), from, length, key);
     }
 
     /// The listing is taken when reading begins.
@@ -215,15 +222,15 @@ public final class OpenFile extends SeekableFile implements Directory {
     public byte[] readEntries(int limit) {
         ErrnoException.failIf(!isDirectory, Errno.ENOTDIR);
         if (position() == 0) {
-            entries = system.list(this, descriptor, inode.device());
+            entries = fileSystem.list(this, descriptor, inode.device());
         }
         return readEntries(entries, limit);
     }
 
     @Override
-    protected void closed() {
-        signal(isWritable() ? Inotify.IN_CLOSE_WRITE : Inotify.IN_CLOSE_NOWRITE);
-        system.close(descriptor);
+    protected void onLastClose() {
+        emitEvent(isWritable() ? Inotify.IN_CLOSE_WRITE : Inotify.IN_CLOSE_NOWRITE);
+        fileSystem.close(descriptor);
         unlockAll(this);
     }
 }

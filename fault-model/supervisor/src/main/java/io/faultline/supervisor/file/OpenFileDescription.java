@@ -14,19 +14,19 @@ import java.util.function.LongSupplier;
 /// descriptors, blocked calls and mappings share it, and reports its readiness for `poll`.
 public abstract class OpenFileDescription {
     /// The events of `poll(2)`.
-    public static final int IN = SocketCalls.IN;
+    public static final int POLLIN = SocketCalls.IN;
 
-    public static final int OUT = SocketCalls.OUT;
-    public static final int ERROR = SocketCalls.ERROR;
-    public static final int HANGUP = SocketCalls.HANGUP;
-    public static final int PEER_CLOSED = SocketCalls.PEER_CLOSED;
+    public static final int POLLOUT = SocketCalls.OUT;
+    public static final int POLLERR = SocketCalls.ERROR;
+    public static final int POLLHUP = SocketCalls.HANGUP;
+    public static final int POLLRDHUP = SocketCalls.PEER_CLOSED;
 
-    /// `POLLRDNORM` and `POLLWRNORM`, which accompany [#IN] and [#OUT].
-    private static final int NORMAL_IN = 0x40;
+    /// `POLLRDNORM` and `POLLWRNORM`, which accompany [#POLLIN] and [#POLLOUT].
+    private static final int POLLRDNORM = 0x40;
 
-    private static final int NORMAL_OUT = 0x100;
+    private static final int POLLWRNORM = 0x100;
 
-    private static final int OWNER_ONLY = 0x180;
+    private static final int OWNER_ONLY_MODE = 0x180;
 
     private final Runnable listener;
     private int flags;
@@ -43,7 +43,7 @@ public abstract class OpenFileDescription {
     private long outputEdges;
     private long stateEdges;
 
-    /// @param listener notified whenever [#ready] may have changed
+    /// @param listener notified whenever [#readyEvents] may have changed
     protected OpenFileDescription(int flags, Runnable listener) {
         this.flags = flags & ~OpenFlags.CLOSE_ON_EXEC;
         this.listener = listener;
@@ -55,18 +55,18 @@ public abstract class OpenFileDescription {
     }
 
     /// The events for which a call would not block.
-    public int ready() {
-        return IN | OUT;
+    public int readyEvents() {
+        return POLLIN | POLLOUT;
     }
 
     /// The ready events among those that `poll` or `epoll` wants. Errors and hang-ups are always
     /// wanted.
     public final int poll(int wanted) {
-        int events = ready();
+        int events = readyEvents();
         return (events
-                        | (OpenFlags.has(events, IN) ? NORMAL_IN : 0)
-                        | (OpenFlags.has(events, OUT) ? NORMAL_OUT : 0))
-                & (wanted | ERROR | HANGUP);
+                        | (OpenFlags.has(events, POLLIN) ? POLLRDNORM : 0)
+                        | (OpenFlags.has(events, POLLOUT) ? POLLWRNORM : 0))
+                & (wanted | POLLERR | POLLHUP);
     }
 
     /// Whether `epoll` can watch it. Linux refuses files that are always ready.
@@ -100,7 +100,7 @@ public abstract class OpenFileDescription {
     }
 
     public Abi.Stat stat() {
-        return type().stat(OWNER_ONLY, inode());
+        return type().stat(OWNER_ONLY_MODE, inode());
     }
 
     /// Its inode number, unless it is a file, which has its own.
@@ -109,7 +109,7 @@ public abstract class OpenFileDescription {
     }
 
     /// Gives it an inode number when it first gets a descriptor.
-    void number(LongSupplier numbers) {
+    void assignInode(LongSupplier numbers) {
         inode = inode == 0 ? numbers.getAsLong() : inode;
     }
 
@@ -136,8 +136,8 @@ public abstract class OpenFileDescription {
     }
 
     /// The last descriptor has been closed.
-    protected void closed() {
-        changed();
+    protected void onLastClose() {
+        recordModification();
     }
 
     public final int flags() {
@@ -164,25 +164,25 @@ public abstract class OpenFileDescription {
     }
 
     /// Signals a change of state, which is an edge for every event.
-    public final void changed() {
+    public final void recordModification() {
         stateEdges++;
         listener.run();
     }
 
     /// Signals new input or new room, as Linux wakes only the waiters for that event.
     ///
-    /// @param events [#IN], [#OUT], both or none
-    public final void changed(int events) {
-        inputEdges += OpenFlags.has(events, IN) ? 1 : 0;
-        outputEdges += OpenFlags.has(events, OUT) ? 1 : 0;
+    /// @param events [#POLLIN], [#POLLOUT], both or none
+    public final void recordModification(int events) {
+        inputEdges += OpenFlags.has(events, POLLIN) ? 1 : 0;
+        outputEdges += OpenFlags.has(events, POLLOUT) ? 1 : 0;
         listener.run();
     }
 
     /// Counts the signals for some events, for edge-triggered `epoll`.
-    long edges(int wanted) {
+    long edgeCount(int wanted) {
         return stateEdges
-                + (OpenFlags.has(wanted, IN | NORMAL_IN) ? inputEdges : 0)
-                + (OpenFlags.has(wanted, OUT | NORMAL_OUT) ? outputEdges : 0);
+                + (OpenFlags.has(wanted, POLLIN | POLLRDNORM) ? inputEdges : 0)
+                + (OpenFlags.has(wanted, POLLOUT | POLLWRNORM) ? outputEdges : 0);
     }
 
     public final boolean isOpen() {
@@ -199,7 +199,7 @@ public abstract class OpenFileDescription {
         references--;
         if (references == 0) {
             isClosed = true;
-            closed();
+            onLastClose();
         }
     }
 }

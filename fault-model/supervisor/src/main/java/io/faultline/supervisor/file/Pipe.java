@@ -18,15 +18,15 @@ public final class Pipe {
     private static final int DEFAULT_CAPACITY = 65_536;
 
     /// `/proc/sys/fs/pipe-max-size`.
-    public static final int LARGEST_CAPACITY = 1 << 20;
+    public static final int MAX_CAPACITY = 1 << 20;
 
     /// `PIPE_BUF`.
-    private static final int ATOMIC = 4096;
+    private static final int PIPE_BUF = 4096;
 
     private final Deque<ByteBuffer> chunks = new ArrayDeque<>();
     private final List<End> ends = new ArrayList<>(2);
     private int capacity = DEFAULT_CAPACITY;
-    private int buffered;
+    private int bufferedBytes;
     private long inode;
 
     /// The reading end and the writing end of a new pipe.
@@ -49,14 +49,14 @@ public final class Pipe {
     }
 
     public boolean hasReader() {
-        return has(OpenFileDescription::isReadable);
+        return hasEnd(OpenFileDescription::isReadable);
     }
 
     private boolean hasWriter() {
-        return has(OpenFileDescription::isWritable);
+        return hasEnd(OpenFileDescription::isWritable);
     }
 
-    private boolean has(Predicate<End> kind) {
+    private boolean hasEnd(Predicate<End> kind) {
         for (var end : ends) {
             if (kind.test(end)) {
                 return true;
@@ -66,7 +66,7 @@ public final class Pipe {
     }
 
     private boolean hasRoom() {
-        return capacity - buffered >= ATOMIC;
+        return capacity - bufferedBytes >= PIPE_BUF;
     }
 
     /// One open file description of the pipe.
@@ -89,34 +89,36 @@ public final class Pipe {
         /// As `F_SETPIPE_SZ`, which rounds up to a power of two.
         public int setCapacity(int wanted) {
             ErrnoException.failIf(wanted < 0, Errno.EINVAL);
-            ErrnoException.failIf(wanted > LARGEST_CAPACITY, Errno.EPERM);
-            int rounded = Integer.highestOneBit(Math.max(wanted, ATOMIC) * 2 - 1);
-            ErrnoException.failIf(rounded < buffered, Errno.EBUSY);
+            ErrnoException.failIf(wanted > MAX_CAPACITY, Errno.EPERM);
+            int rounded = Integer.highestOneBit(Math.max(wanted, PIPE_BUF) * 2 - 1);
+            ErrnoException.failIf(rounded < bufferedBytes, Errno.EBUSY);
             capacity = rounded;
-            signal(OUT);
+            signal(POLLOUT);
             return capacity;
         }
 
         private void signal(int event) {
-            ends.forEach(it -> it.changed(event));
+            ends.forEach(it -> it.recordModification(event));
         }
 
         @Override
-        public int ready() {
+        public int readyEvents() {
             int events = 0;
             if (isReadable()) {
-                events |= (buffered > 0 ? IN : 0) | (hasMetPeer && !hasWriter() ? HANGUP : 0);
+                events |=
+                        (bufferedBytes > 0 ? POLLIN : 0)
+                                | (hasMetPeer && !hasWriter() ? POLLHUP : 0);
             }
             if (isWritable()) {
-                events |= (hasRoom() ? OUT : 0) | (hasReader() ? 0 : ERROR);
+                events |= (hasRoom() ? POLLOUT : 0) | (hasReader() ? 0 : POLLERR);
             }
             return events;
         }
 
         @Override
         public byte[] peek(int limit) {
-            ErrnoException.failIf(buffered == 0 && limit > 0 && hasWriter(), Errno.EAGAIN);
-            var bytes = ByteBuffer.allocate(Math.min(limit, buffered));
+            ErrnoException.failIf(bufferedBytes == 0 && limit > 0 && hasWriter(), Errno.EAGAIN);
+            var bytes = ByteBuffer.allocate(Math.min(limit, bufferedBytes));
             for (var each = chunks.iterator(); bytes.hasRemaining(); ) {
                 var chunk = each.next();
                 bytes.put(
@@ -139,9 +141,9 @@ public final class Pipe {
                     chunks.removeFirst();
                 }
             }
-            buffered -= bytes.length;
+            bufferedBytes -= bytes.length;
             if (wasFull) {
-                signal(OUT);
+                signal(POLLOUT);
             }
             return bytes;
         }
@@ -149,20 +151,20 @@ public final class Pipe {
         @Override
         public int write(byte[] data) {
             ErrnoException.failIf(!hasReader() && data.length > 0, Errno.EPIPE);
-            int count = Math.min(data.length, capacity - buffered);
+            int count = Math.min(data.length, capacity - bufferedBytes);
             ErrnoException.failIf(
-                    count < data.length && (count == 0 || data.length <= ATOMIC), Errno.EAGAIN);
+                    count < data.length && (count == 0 || data.length <= PIPE_BUF), Errno.EAGAIN);
             if (count > 0) {
                 chunks.add(ByteBuffer.wrap(data, 0, count));
-                buffered += count;
-                signal(IN);
+                bufferedBytes += count;
+                signal(POLLIN);
             }
             return count;
         }
 
         @Override
         public int available() {
-            return buffered;
+            return bufferedBytes;
         }
 
         @Override
@@ -171,7 +173,7 @@ public final class Pipe {
         }
 
         @Override
-        void number(LongSupplier numbers) {
+        void assignInode(LongSupplier numbers) {
             inode = inode == 0 ? numbers.getAsLong() : inode;
         }
 
@@ -181,15 +183,15 @@ public final class Pipe {
         }
 
         @Override
-        protected void closed() {
+        protected void onLastClose() {
             ends.remove(this);
             if (ends.isEmpty()) {
                 chunks.clear();
-                buffered = 0;
+                bufferedBytes = 0;
                 capacity = DEFAULT_CAPACITY;
             }
             if (hasReader() != hasWriter()) {
-                ends.forEach(End::changed);
+                ends.forEach(End::recordModification);
             }
         }
     }

@@ -15,11 +15,11 @@ import java.util.Optional;
 /// @param optimization the number of `-O` options
 public record PythonBytecode(String source, String tag, int optimization) {
 
-    public static final String DIRECTORY = "__pycache__";
+    public static final String CACHE_DIRECTORY = "__pycache__";
 
-    private static final String COMPONENT = "/" + DIRECTORY;
-    private static final String IMPLEMENTATION = "cpython-";
-    private static final List<String> ENDINGS = List.of(".pyc", ".opt-1.pyc", ".opt-2.pyc");
+    private static final String CACHE_PATH_COMPONENT = "/" + CACHE_DIRECTORY;
+    private static final String TAG_PREFIX = "cpython-";
+    private static final List<String> SUFFIXES = List.of(".pyc", ".opt-1.pyc", ".opt-2.pyc");
 
     /// Provides the bytecode of a module. It must depend on nothing but the interpreter, the
     /// source's text and the arguments.
@@ -36,24 +36,25 @@ public record PythonBytecode(String source, String tag, int optimization) {
     }
 
     /// Whether a name is that of a `__pycache__` directory, or of a file in one.
-    static boolean isCached(String name) {
-        return name.endsWith(COMPONENT) || name.contains(COMPONENT + "/");
+    static boolean isCachePath(String name) {
+        return name.endsWith(CACHE_PATH_COMPONENT) || name.contains(CACHE_PATH_COMPONENT + "/");
     }
 
     /// Empty for the name of any other file.
-    static Optional<PythonBytecode> named(String name) {
+    static Optional<PythonBytecode> parse(String name) {
         int file = name.lastIndexOf('/');
-        int tag = name.lastIndexOf("." + IMPLEMENTATION);
-        if (tag < file || !name.startsWith(COMPONENT, file - COMPONENT.length())) {
+        int tag = name.lastIndexOf("." + TAG_PREFIX);
+        if (tag < file
+                || !name.startsWith(CACHE_PATH_COMPONENT, file - CACHE_PATH_COMPONENT.length())) {
             return Optional.empty();
         }
         int ending = name.indexOf('.', tag + 1);
-        int optimization = ending < 0 ? -1 : ENDINGS.indexOf(name.substring(ending));
-        return optimization < 0 || ending < tag + IMPLEMENTATION.length() + 2
+        int optimization = ending < 0 ? -1 : SUFFIXES.indexOf(name.substring(ending));
+        return optimization < 0 || ending < tag + TAG_PREFIX.length() + 2
                 ? Optional.empty()
                 : Optional.of(
                         new PythonBytecode(
-                                name.substring(0, file - COMPONENT.length())
+                                name.substring(0, file - CACHE_PATH_COMPONENT.length())
                                         + name.substring(file, tag)
                                         + ".py",
                                 name.substring(tag + 1, ending),
@@ -62,7 +63,7 @@ public record PythonBytecode(String source, String tag, int optimization) {
 
     /// The system's interpreter of this version, for a program that embeds Python.
     String systemInterpreter() {
-        var version = tag.substring(IMPLEMENTATION.length());
+        var version = tag.substring(TAG_PREFIX.length());
         return "/usr/bin/python" + version.charAt(0) + "." + version.substring(1);
     }
 }

@@ -13,7 +13,7 @@ public enum SocketType {
     RAW(3),
     SEQUENCED(5);
 
-    private static final int TYPE_BITS = 0xF;
+    private static final int TYPE_MASK = 0xF;
 
     public final int code;
 
@@ -24,10 +24,10 @@ public enum SocketType {
     /// @param argument of `socket`, which may include `SOCK_NONBLOCK` and `SOCK_CLOEXEC`
     public static SocketType of(int argument) {
         ErrnoException.failIf(
-                (argument & ~(TYPE_BITS | OpenFlags.NON_BLOCKING | OpenFlags.CLOSE_ON_EXEC)) != 0,
+                (argument & ~(TYPE_MASK | OpenFlags.NON_BLOCKING | OpenFlags.CLOSE_ON_EXEC)) != 0,
                 Errno.EINVAL);
         return Stream.of(values())
-                .filter(it -> it.code == (argument & TYPE_BITS))
+                .filter(it -> it.code == (argument & TYPE_MASK))
                 .findFirst()
                 .orElseThrow(() -> new ErrnoException(Errno.ESOCKTNOSUPPORT));
     }

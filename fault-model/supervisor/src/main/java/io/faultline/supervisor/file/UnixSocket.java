@@ -16,11 +16,11 @@ import java.util.List;
 public final class UnixSocket extends GuestSocket {
 
     /// `somaxconn`.
-    private static final int LONGEST_BACKLOG = 4096;
+    private static final int MAX_BACKLOG = 4096;
 
     private final SocketType type;
     private final Runnable listener;
-    private final Deque<Message> received = new ArrayDeque<>();
+    private final Deque<Message> receiveQueue = new ArrayDeque<>();
 
     /// The connections that wait for `accept`; null unless it listens.
     private Deque<UnixSocket> backlog;
@@ -28,22 +28,22 @@ public final class UnixSocket extends GuestSocket {
     private int backlogLimit;
 
     /// The process that has connected it, or made it listen (`SO_PEERCRED`).
-    private int process;
+    private int ownerPid;
 
     private int error;
     private int messageLength;
     private UnixSocket peer;
     private String name = "";
     private Runnable unbind = () -> {};
-    private int buffered;
-    private boolean readsNoMore;
-    private boolean writesNoMore;
+    private int bufferedBytes;
+    private boolean isReadShutDown;
+    private boolean isWriteShutDown;
 
     /// The descriptions that the last read has received, and that the next write will send.
-    private List<OpenFileDescription> arrived = List.of();
+    private List<OpenFileDescription> incomingRights = List.of();
 
-    private List<OpenFileDescription> departing = List.of();
-    private String sender = "";
+    private List<OpenFileDescription> outgoingRights = List.of();
+    private String lastSenderName = "";
 
     /// @param rights the descriptions that travel with its first byte
     private record Message(ByteBuffer data, List<OpenFileDescription> rights, String sender) {}
@@ -60,8 +60,8 @@ public final class UnixSocket extends GuestSocket {
         var other = new UnixSocket(type, flags, listener);
         one.peer = other;
         other.peer = one;
-        one.process = process;
-        other.process = process;
+        one.ownerPid = process;
+        other.ownerPid = process;
         return List.of(one, other);
     }
 
@@ -76,8 +76,8 @@ public final class UnixSocket extends GuestSocket {
     }
 
     /// The process id of `SO_PEERCRED`; 0 if it has no peer.
-    public int peerProcess() {
-        return peer == null ? process : peer.process;
+    public int peerPid() {
+        return peer == null ? ownerPid : peer.ownerPid;
     }
 
     @Override
@@ -88,8 +88,8 @@ public final class UnixSocket extends GuestSocket {
     }
 
     @Override
-    public int outgoing() {
-        return peer == null ? 0 : peer.buffered;
+    public int outgoingBytes() {
+        return peer == null ? 0 : peer.bufferedBytes;
     }
 
     private int capacity() {
@@ -112,8 +112,8 @@ public final class UnixSocket extends GuestSocket {
     }
 
     /// The name of the socket whose message was read last.
-    public String sender() {
-        return sender;
+    public String lastSenderName() {
+        return lastSenderName;
     }
 
     /// @param release frees the name when the socket is closed
@@ -131,14 +131,14 @@ public final class UnixSocket extends GuestSocket {
         ErrnoException.failIf(type == SocketType.DATAGRAM, Errno.EOPNOTSUPP);
         ErrnoException.failIf(peer != null || name.isEmpty(), Errno.EINVAL);
         backlog = backlog == null ? new ArrayDeque<>() : backlog;
-        backlogLimit = limit < 0 ? LONGEST_BACKLOG : Math.min(limit, LONGEST_BACKLOG);
-        process = listeningProcess;
-        changed(0);
+        backlogLimit = limit < 0 ? MAX_BACKLOG : Math.min(limit, MAX_BACKLOG);
+        ownerPid = listeningProcess;
+        recordModification(0);
     }
 
     /// Whether a connection to this socket must wait for `accept`.
     public boolean isBacklogFull() {
-        return isListening() && !readsNoMore && backlog.size() > backlogLimit;
+        return isListening() && !isReadShutDown && backlog.size() > backlogLimit;
     }
 
     public void connect(UnixSocket server, int connectingProcess) {
@@ -148,77 +148,79 @@ public final class UnixSocket extends GuestSocket {
             return;
         }
         ErrnoException.failIf(peer != null, Errno.EISCONN);
-        ErrnoException.failIf(!server.isListening() || server.readsNoMore, Errno.ECONNREFUSED);
+        ErrnoException.failIf(!server.isListening() || server.isReadShutDown, Errno.ECONNREFUSED);
         ErrnoException.failIf(server.isBacklogFull(), Errno.EAGAIN);
-        process = connectingProcess;
+        ownerPid = connectingProcess;
         peer = new UnixSocket(type, 0, listener);
         peer.peer = this;
         peer.name = server.name;
-        peer.process = server.process;
+        peer.ownerPid = server.ownerPid;
         server.backlog.add(peer);
-        server.changed();
-        changed();
+        server.recordModification();
+        recordModification();
     }
 
     public UnixSocket accept(int flags) {
         ErrnoException.failIf(!isListening(), Errno.EINVAL);
         ErrnoException.failIf(
-                backlog.isEmpty(), readsNoMore && isBlocking() ? Errno.EINVAL : Errno.EAGAIN);
+                backlog.isEmpty(), isReadShutDown && isBlocking() ? Errno.EINVAL : Errno.EAGAIN);
         var accepted = backlog.remove();
         accepted.setFlags(flags);
-        changed(0);
+        recordModification(0);
         return accepted;
     }
 
     @Override
-    public int ready() {
+    public int readyEvents() {
         if (isListening()) {
-            return (backlog.isEmpty() ? 0 : IN)
-                    | (readsNoMore ? IN | PEER_CLOSED : 0)
-                    | (readsNoMore && writesNoMore ? HANGUP : 0);
+            return (backlog.isEmpty() ? 0 : POLLIN)
+                    | (isReadShutDown ? POLLIN | POLLRDHUP : 0)
+                    | (isReadShutDown && isWriteShutDown ? POLLHUP : 0);
         }
-        boolean hasRoom = peer == null || isBroken() || peer.buffered <= capacity() / 4;
-        return (received.isEmpty() ? 0 : IN)
-                | (hasRoom ? OUT : 0)
-                | (error == 0 ? 0 : ERROR)
-                | (hasEnded() ? IN | PEER_CLOSED : 0)
-                | (hasEnded() && isBroken() || peer == null && type != SocketType.DATAGRAM
-                        ? HANGUP
+        boolean hasRoom = peer == null || isOutputClosed() || peer.bufferedBytes <= capacity() / 4;
+        return (receiveQueue.isEmpty() ? 0 : POLLIN)
+                | (hasRoom ? POLLOUT : 0)
+                | (error == 0 ? 0 : POLLERR)
+                | (isInputClosed() ? POLLIN | POLLRDHUP : 0)
+                | (isInputClosed() && isOutputClosed()
+                                || peer == null && type != SocketType.DATAGRAM
+                        ? POLLHUP
                         : 0);
     }
 
-    private boolean hasEnded() {
-        return readsNoMore || type != SocketType.DATAGRAM && peer != null && peer.writesNoMore;
+    private boolean isInputClosed() {
+        return isReadShutDown
+                || type != SocketType.DATAGRAM && peer != null && peer.isWriteShutDown;
     }
 
-    private boolean isBroken() {
-        return writesNoMore || peer != null && peer.readsNoMore;
+    private boolean isOutputClosed() {
+        return isWriteShutDown || peer != null && peer.isReadShutDown;
     }
 
     /// A read of a stream ends with a message that carries descriptions.
     @Override
     public byte[] read(int limit) {
         var bytes = peek(limit);
-        if (received.isEmpty() || limit == 0 && type == SocketType.STREAM) {
+        if (receiveQueue.isEmpty() || limit == 0 && type == SocketType.STREAM) {
             return bytes;
         }
         int left = bytes.length;
         Message first;
         do {
-            first = received.remove();
+            first = receiveQueue.remove();
             int count =
                     type == SocketType.STREAM
                             ? Math.min(left, first.data.remaining())
                             : first.data.remaining();
             first.data.position(first.data.position() + count);
             if (first.data.hasRemaining()) {
-                received.addFirst(new Message(first.data, List.of(), first.sender));
+                receiveQueue.addFirst(new Message(first.data, List.of(), first.sender));
             }
-            buffered -= count;
+            bufferedBytes -= count;
             left -= count;
         } while (left > 0);
-        arrived = first.rights;
-        (peer == null ? this : peer).changed(OUT);
+        incomingRights = first.rights;
+        (peer == null ? this : peer).recordModification(POLLOUT);
         return bytes;
     }
 
@@ -227,14 +229,15 @@ public final class UnixSocket extends GuestSocket {
         ErrnoException.failIf(
                 peer == null && type != SocketType.DATAGRAM,
                 type == SocketType.STREAM ? Errno.EINVAL : Errno.ENOTCONN);
-        ErrnoException.failIf(received.isEmpty() && limit > 0 && !hasEnded(), Errno.EAGAIN);
-        if (received.isEmpty() && error != 0) {
+        ErrnoException.failIf(
+                receiveQueue.isEmpty() && limit > 0 && !isInputClosed(), Errno.EAGAIN);
+        if (receiveQueue.isEmpty() && error != 0) {
             throw new ErrnoException(takeError());
         }
-        sender = received.isEmpty() ? "" : received.getFirst().sender;
+        lastSenderName = receiveQueue.isEmpty() ? "" : receiveQueue.getFirst().sender;
         messageLength = type == SocketType.STREAM ? 0 : available();
         var bytes = new ByteArrayOutputStream();
-        for (var message : received) {
+        for (var message : receiveQueue) {
             bytes.write(
                     message.data.array(),
                     message.data.position(),
@@ -248,74 +251,74 @@ public final class UnixSocket extends GuestSocket {
 
     /// The descriptions that came with the last read. The caller must release each.
     public List<OpenFileDescription> takeRights() {
-        var rights = arrived;
-        arrived = List.of();
+        var rights = incomingRights;
+        incomingRights = List.of();
         return rights;
     }
 
     /// Attaches descriptions to the next write (`SCM_RIGHTS`).
-    public void attach(List<OpenFileDescription> rights) {
-        departing = rights;
+    public void attachRights(List<OpenFileDescription> rights) {
+        outgoingRights = rights;
     }
 
     @Override
     public int write(byte[] data) {
         ErrnoException.failIf(peer == null, Errno.ENOTCONN);
         ErrnoException.failIf(
-                isBroken(), type == SocketType.DATAGRAM ? Errno.ECONNREFUSED : Errno.EPIPE);
+                isOutputClosed(), type == SocketType.DATAGRAM ? Errno.ECONNREFUSED : Errno.EPIPE);
         return send(data, peer);
     }
 
     /// Whether a datagram for a socket need not wait.
     public boolean fits(int length, UnixSocket to) {
-        return to.readsNoMore || to.buffered + length <= capacity();
+        return to.isReadShutDown || to.bufferedBytes + length <= capacity();
     }
 
     /// Sends as much as fits. Only a stream splits the data.
     public int send(byte[] data, UnixSocket to) {
         ErrnoException.failIf(
                 type != SocketType.STREAM && data.length > capacity(), Errno.EMSGSIZE);
-        int count = Math.clamp(capacity() - to.buffered, 0, data.length);
+        int count = Math.clamp(capacity() - to.bufferedBytes, 0, data.length);
         ErrnoException.failIf(
                 count < data.length && (count == 0 || type != SocketType.STREAM), Errno.EAGAIN);
         if (count > 0 || type != SocketType.STREAM) {
-            departing.forEach(OpenFileDescription::retain);
-            to.received.add(new Message(ByteBuffer.wrap(data, 0, count), departing, name));
-            departing = List.of();
-            to.buffered += count;
-            to.changed(IN);
+            outgoingRights.forEach(OpenFileDescription::retain);
+            to.receiveQueue.add(new Message(ByteBuffer.wrap(data, 0, count), outgoingRights, name));
+            outgoingRights = List.of();
+            to.bufferedBytes += count;
+            to.recordModification(POLLIN);
         }
         return count;
     }
 
     @Override
     public int available() {
-        return type == SocketType.STREAM || received.isEmpty()
-                ? buffered
-                : received.getFirst().data.remaining();
+        return type == SocketType.STREAM || receiveQueue.isEmpty()
+                ? bufferedBytes
+                : receiveQueue.getFirst().data.remaining();
     }
 
     public void shutdown(boolean reading, boolean writing) {
-        readsNoMore |= reading;
-        writesNoMore |= writing;
-        changed();
+        isReadShutDown |= reading;
+        isWriteShutDown |= writing;
+        recordModification();
         if (peer != null) {
-            peer.changed();
+            peer.recordModification();
         }
     }
 
     @Override
-    protected void closed() {
+    protected void onLastClose() {
         unbind.run();
-        if (type != SocketType.DATAGRAM && peer != null && !received.isEmpty()) {
+        if (type != SocketType.DATAGRAM && peer != null && !receiveQueue.isEmpty()) {
             peer.error = Errno.ECONNRESET;
         }
         shutdown(true, true);
-        while (!received.isEmpty()) {
-            received.remove().rights.forEach(OpenFileDescription::release);
+        while (!receiveQueue.isEmpty()) {
+            receiveQueue.remove().rights.forEach(OpenFileDescription::release);
         }
         while (isListening() && !backlog.isEmpty()) {
-            backlog.remove().closed();
+            backlog.remove().onLastClose();
         }
     }
 }

@@ -34,22 +34,22 @@ import java.util.stream.LongStream;
 /// and exits.
 public final class GuestLauncher {
     /// The user and group id that guests see, except in a container.
-    public static final int USER = 999;
+    public static final int GUEST_USER_ID = 999;
 
     /// The limit of a guest's stack. Linux places memory mappings by it.
-    public static final long STACK = 8 << 20;
+    public static final long STACK_LIMIT_BYTES = 8 << 20;
 
     /// The real descriptors of a guest begin here.
     public static final int FIRST_FREE_DESCRIPTOR = SharedPages.DESCRIPTOR + 1;
 
     private static final String SHELL = "/bin/sh";
-    private static final long TABLES = SharedPages.SCRATCH + Abi.PAGE;
+    private static final long STRING_TABLES_ADDRESS = SharedPages.SCRATCH_ADDRESS + Abi.PAGE_SIZE;
 
     /// `POSIX_SPAWN_` `SETPGROUP` keeps the terminal's signals away; also `SETSIGDEF`.
     private static final int SPAWN_FLAGS = 0x06;
 
     /// At least the size of the opaque structures of `posix_spawn`.
-    private static final int OPAQUE = 1024;
+    private static final int OPAQUE_STRUCT_SIZE = 1024;
 
     private static final int ADDR_NO_RANDOMIZE = 0x4_0000;
     private static final int PR_SET_TSC = 26;
@@ -65,22 +65,22 @@ public final class GuestLauncher {
     private static final int AT_SYSINFO_EHDR = 33;
     private static final int AT_MINSIGSTKSZ = 51;
 
-    private static final MethodHandle SPAWN = RealSystem.function("posix_spawn", 6);
+    private static final MethodHandle SPAWN = RealSystem.downcallHandle("posix_spawn", 6);
     private static final MethodHandle INIT_ACTIONS =
-            RealSystem.function("posix_spawn_file_actions_init", 1);
+            RealSystem.downcallHandle("posix_spawn_file_actions_init", 1);
     private static final MethodHandle DESTROY_ACTIONS =
-            RealSystem.function("posix_spawn_file_actions_destroy", 1);
+            RealSystem.downcallHandle("posix_spawn_file_actions_destroy", 1);
     private static final MethodHandle ADD_DUP2 =
-            RealSystem.function("posix_spawn_file_actions_adddup2", 3);
+            RealSystem.downcallHandle("posix_spawn_file_actions_adddup2", 3);
     private static final MethodHandle INIT_ATTRIBUTES =
-            RealSystem.function("posix_spawnattr_init", 1);
+            RealSystem.downcallHandle("posix_spawnattr_init", 1);
     private static final MethodHandle SET_FLAGS =
-            RealSystem.function("posix_spawnattr_setflags", 2);
+            RealSystem.downcallHandle("posix_spawnattr_setflags", 2);
     private static final MethodHandle SET_DEFAULTS =
-            RealSystem.function("posix_spawnattr_setsigdefault", 2);
+            RealSystem.downcallHandle("posix_spawnattr_setsigdefault", 2);
 
-    private final RealSystem real;
-    private final SharedPages shared;
+    private final RealSystem realSystem;
+    private final SharedPages sharedPages;
     private final LongSupplier random;
 
     /// An ELF file.
@@ -98,8 +98,9 @@ public final class GuestLauncher {
     }
 
     /// @param linker the real path of a dynamic linker
-    /// @param kept where the edited copy stays for later executions, if neither file can change
-    public record Relink(String linker, LinkerEditor editor, Optional<Path> kept) {}
+    /// @param cachePath where the edited copy stays for later executions, if neither file can
+    ///   change
+    public record Relink(String linker, LinkerEditor editor, Optional<Path> cachePath) {}
 
     /// An array of strings in a guest, and the address after it.
     private record Table(long address, long end) {}
@@ -114,9 +115,9 @@ public final class GuestLauncher {
     }
 
     /// @param random supplies the random bytes that Linux gives each program
-    public GuestLauncher(RealSystem real, SharedPages shared, LongSupplier random) {
-        this.real = real;
-        this.shared = shared;
+    public GuestLauncher(RealSystem realSystem, SharedPages sharedPages, LongSupplier random) {
+        this.realSystem = realSystem;
+        this.sharedPages = sharedPages;
         this.random = random;
     }
 
@@ -125,10 +126,10 @@ public final class GuestLauncher {
     /// @param harmless the calls that need not stop
     /// @throws DeniedException if this machine does not allow it
     public Tracee spawn(Set<SystemCall> harmless) {
-        real.checked(SystemCall.PIPE2, real.words(), OpenFlags.CLOSE_ON_EXEC);
-        long pipe = real.readWords(1)[0];
+        realSystem.checkedCall(SystemCall.PIPE2, realSystem.words(), OpenFlags.CLOSE_ON_EXEC);
+        long pipe = realSystem.readWords(1)[0];
         try {
-            var tracee = new Tracee(real, spawnShell((int) pipe), false);
+            var tracee = new Tracee(realSystem, spawnShell((int) pipe), false);
             try {
                 confine(tracee, harmless);
             } catch (RuntimeException e) {
@@ -138,17 +139,18 @@ public final class GuestLauncher {
             }
             return tracee;
         } finally {
-            real.call(SystemCall.CLOSE, (int) pipe);
-            real.call(SystemCall.CLOSE, pipe >>> Integer.SIZE);
+            realSystem.call(SystemCall.CLOSE, (int) pipe);
+            realSystem.call(SystemCall.CLOSE, pipe >>> Integer.SIZE);
         }
     }
 
     private int spawnShell(long input) {
         int error;
         try (var arena = Arena.ofConfined()) {
-            long actions = arena.allocate(OPAQUE, Long.BYTES).address();
-            long attributes = arena.allocate(OPAQUE, Long.BYTES).address();
-            long allSignals = arena.allocate(OPAQUE, Long.BYTES).fill((byte) -1).address();
+            long actions = arena.allocate(OPAQUE_STRUCT_SIZE, Long.BYTES).address();
+            long attributes = arena.allocate(OPAQUE_STRUCT_SIZE, Long.BYTES).address();
+            long allSignals =
+                    arena.allocate(OPAQUE_STRUCT_SIZE, Long.BYTES).fill((byte) -1).address();
             long shell = arena.allocateFrom(SHELL).address();
             long arguments = arena.allocateFrom(ValueLayout.JAVA_LONG, shell, 0).address();
             long _ = (long) INIT_ACTIONS.invokeExact(actions);
@@ -156,7 +158,7 @@ public final class GuestLauncher {
             long _ =
                     (long)
                             ADD_DUP2.invokeExact(
-                                    actions, shared.file(), (long) SharedPages.DESCRIPTOR);
+                                    actions, sharedPages.file(), (long) SharedPages.DESCRIPTOR);
             long _ = (long) INIT_ATTRIBUTES.invokeExact(attributes);
             long _ = (long) SET_FLAGS.invokeExact(attributes, (long) SPAWN_FLAGS);
             long _ = (long) SET_DEFAULTS.invokeExact(attributes, allSignals);
@@ -164,7 +166,7 @@ public final class GuestLauncher {
                     (int)
                             (long)
                                     SPAWN.invokeExact(
-                                            real.words(),
+                                            realSystem.words(),
                                             shell,
                                             actions,
                                             attributes,
@@ -175,9 +177,9 @@ public final class GuestLauncher {
             throw new IllegalStateException("cannot call posix_spawn", e);
         }
         if (error != 0) {
-            throw new DeniedException(SHELL + " does not start: " + Errno.text(error));
+            throw new DeniedException(SHELL + " does not start: " + Errno.message(error));
         }
-        return (int) real.readWords(1)[0];
+        return (int) realSystem.readWords(1)[0];
     }
 
     private void confine(Tracee tracee, Set<SystemCall> harmless) {
@@ -196,21 +198,22 @@ public final class GuestLauncher {
                         + " the container with --security-opt seccomp=unconfined, or with a profile"
                         + " that allows personality(ADDR_NO_RANDOMIZE)");
         }
-        require(
+        requireSuccess(
                 "close_range, which needs Linux 5.9,",
                 tracee.execute(SystemCall.CLOSE_RANGE, FIRST_FREE_DESCRIPTOR, -1, 0));
         tracee.execute(SystemCall.CLOSE_RANGE, 1, SharedPages.DESCRIPTOR - 1, 0);
         try {
-            shared.mapInto(tracee);
+            sharedPages.mapInto(tracee);
         } catch (ErrnoException e) {
-            require("executable shared memory", -e.errno());
+            requireSuccess("executable shared memory", -e.errno());
         }
-        require("a stack limit of 8 MB", tracee.setLimit(Resource.RLIMIT_STACK, STACK));
-        real.call(
+        requireSuccess(
+                "a stack limit of 8 MB", tracee.setLimit(Resource.RLIMIT_STACK, STACK_LIMIT_BYTES));
+        realSystem.call(
                 SystemCall.PRLIMIT64,
                 tracee.tid(),
                 Resource.RLIMIT_CORE.number(),
-                real.words(0, 0),
+                realSystem.words(0, 0),
                 0);
         long trap = tracee.execute(SystemCall.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
         if (trap < 0) {
@@ -218,20 +221,20 @@ public final class GuestLauncher {
                     "Linux %s cannot trap reads of the processor's counter (%s), so runs would not repeat; use Linux %s or later"
                             .formatted(
                                     System.getProperty("os.version"),
-                                    Errno.text((int) -trap),
+                                    Errno.message((int) -trap),
                                     Abi.ARCHITECTURE.oldestKernel()));
         }
-        require(
+        requireSuccess(
                 "no_new_privs",
                 tracee.execute(SystemCall.PRCTL, PrctlOption.PR_SET_NO_NEW_PRIVS.number(), 1));
-        require("seccomp", SeccompFilter.allowing(harmless).install(tracee));
-        tracee.filterInstalled();
+        requireSuccess("seccomp", SeccompFilter.allowing(harmless).install(tracee));
+        tracee.markFilterInstalled();
         tracee.setSignalMask(0);
     }
 
-    private static void require(String what, long result) {
+    private static void requireSuccess(String what, long result) {
         if (result < 0) {
-            throw new DeniedException(what + " is not available: " + Errno.text((int) -result));
+            throw new DeniedException(what + " is not available: " + Errno.message((int) -result));
         }
     }
 
@@ -242,12 +245,12 @@ public final class GuestLauncher {
     public void load(
             Tracee tracee, Binary binary, List<String> arguments, List<String> environment) {
         var memory = tracee.memory();
-        var table = store(memory, TABLES, arguments, new long[0]);
+        var table = writeStringTable(memory, STRING_TABLES_ADDRESS, arguments, new long[0]);
         execute(
                 tracee,
                 binary,
                 table.address,
-                store(memory, table.end, environment, new long[0]).address);
+                writeStringTable(memory, table.end, environment, new long[0]).address);
     }
 
     /// Replaces the program of a process, with arguments in its own memory.
@@ -269,14 +272,14 @@ public final class GuestLauncher {
         execute(
                 tracee,
                 binary,
-                store(memory, TABLES, leading, rest.toArray()).address,
+                writeStringTable(memory, STRING_TABLES_ADDRESS, leading, rest.toArray()).address,
                 environment);
     }
 
     /// Writes an array of strings that ends with a null pointer.
     ///
     /// @param more pointers that follow the strings
-    private static Table store(
+    private static Table writeStringTable(
             GuestMemory memory, long address, List<String> strings, long... more) {
         var pointers = new long[strings.size() + more.length + 1];
         System.arraycopy(more, 0, pointers, strings.size(), more.length);
@@ -293,10 +296,13 @@ public final class GuestLauncher {
 
     private void execute(Tracee tracee, Binary binary, long arguments, long environment) {
         long result;
-        if (binary.relink.flatMap(Relink::kept).isPresent()) {
+        if (binary.relink.flatMap(Relink::cachePath).isPresent()) {
             result =
                     executePrivate(
-                            tracee, kept(binary.path, binary.relink.get()), arguments, environment);
+                            tracee,
+                            cachedCopy(binary.path, binary.relink.get()),
+                            arguments,
+                            environment);
         } else if (binary.relink.isPresent()) {
             result = executeCopy(tracee, binary, arguments, environment);
         } else if (binary.isPrivate) {
@@ -307,19 +313,22 @@ public final class GuestLauncher {
         } else {
             result =
                     tracee.execute(
-                            SystemCall.EXECVE, shared.path(binary.path), arguments, environment);
+                            SystemCall.EXECVE,
+                            sharedPages.storePath(binary.path),
+                            arguments,
+                            environment);
         }
         ErrnoException.check(result);
         rewriteAuxiliaryVector(tracee, binary.ids);
-        shared.mapInto(tracee);
-        require(
+        sharedPages.mapInto(tracee);
+        requireSuccess(
                 "trapping the processor's instructions",
-                Abi.ARCHITECTURE.confineProgram(tracee::execute, RealMachine.current().real()));
-        tracee.finish(0);
+                Abi.ARCHITECTURE.restoreTraps(tracee::execute, RealMachine.current().real()));
+        tracee.finishCall(0);
     }
 
-    private static String kept(String executable, Relink relink) {
-        var copy = relink.kept.orElseThrow();
+    private static String cachedCopy(String executable, Relink relink) {
+        var copy = relink.cachePath.orElseThrow();
         try {
             if (Files.notExists(copy)) {
                 Files.createDirectories(copy.getParent());
@@ -342,12 +351,12 @@ public final class GuestLauncher {
 
     /// Linux puts the path on the new stack, so a private one is replaced by a descriptor.
     private long executePrivate(Tracee tracee, String path, long arguments, long environment) {
-        long file = openIn(tracee, path);
+        long file = openInGuest(tracee, path);
         long result =
                 tracee.execute(
                         SystemCall.EXECVEAT,
                         file,
-                        shared.path(""),
+                        sharedPages.storePath(""),
                         arguments,
                         environment,
                         Flag.AT_EMPTY_PATH.bit());
@@ -358,12 +367,12 @@ public final class GuestLauncher {
     }
 
     /// Makes a guest open a real file, until its next `execve`.
-    private long openIn(Tracee tracee, String path) {
+    private long openInGuest(Tracee tracee, String path) {
         return ErrnoException.check(
                 tracee.execute(
                         SystemCall.OPENAT,
                         RealSystem.AT_FDCWD,
-                        shared.path(path),
+                        sharedPages.storePath(path),
                         OpenFlags.CLOSE_ON_EXEC));
     }
 
@@ -382,7 +391,7 @@ public final class GuestLauncher {
                             binary.path,
                             copy,
                             binary.relink.get(),
-                            "/proc/self/fd/" + openIn(tracee, linker.toString()));
+                            "/proc/self/fd/" + openInGuest(tracee, linker.toString()));
                 } else {
                     Files.copy(Path.of(binary.path), copy);
                 }
@@ -410,21 +419,21 @@ public final class GuestLauncher {
             long value = at + Long.BYTES;
             if (key == AT_SYSINFO_EHDR) {
                 long kernels = memory.readLong(value);
-                tracee.callAt(findSystemCall(memory, kernels));
+                tracee.setCallAddress(findSystemCall(memory, kernels));
                 memory.writeLongs(value, SharedPages.VDSO);
             } else if (key == AT_RANDOM) {
                 memory.writeLongs(memory.readLong(value), random.getAsLong(), random.getAsLong());
             } else if (key >= AT_UID && key <= AT_EGID) {
                 memory.writeLongs(value, Integer.toUnsignedLong(ids.get((int) key - AT_UID)));
             } else if (key == AT_HWCAP) {
-                memory.writeLongs(value, Abi.ARCHITECTURE.capabilities(memory.readLong(value)));
+                memory.writeLongs(value, Abi.ARCHITECTURE.guestHwcap(memory.readLong(value)));
             } else if (key == AT_HWCAP2 || key == AT_HWCAP3 || key == AT_HWCAP4) {
                 memory.writeLongs(value, 0);
             } else if (key == AT_MINSIGSTKSZ) {
                 memory.writeLongs(
                         value,
                         Math.max(
-                                Abi.ARCHITECTURE.conventions().signalFrame(),
+                                Abi.ARCHITECTURE.conventions().signalFrameSize(),
                                 memory.readLong(value)));
             }
             at += 2 * Long.BYTES;
@@ -433,8 +442,8 @@ public final class GuestLauncher {
 
     /// The address of a system call instruction in the kernel's vDSO, which may have only one page.
     private static long findSystemCall(GuestMemory memory, long vdso) {
-        for (long page = vdso; ; page += Abi.PAGE) {
-            int offset = Abi.INSTRUCTIONS.findSystemCall(memory.read(page, Abi.PAGE));
+        for (long page = vdso; ; page += Abi.PAGE_SIZE) {
+            int offset = Abi.INSTRUCTIONS.findSystemCall(memory.read(page, Abi.PAGE_SIZE));
             if (offset >= 0) {
                 return page + offset;
             }

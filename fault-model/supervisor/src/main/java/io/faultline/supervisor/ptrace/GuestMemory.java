@@ -16,11 +16,11 @@ public final class GuestMemory {
     /// Most strings are shorter.
     private static final int STRING_CHUNK = 256;
 
-    private final RealSystem real;
+    private final RealSystem realSystem;
     private final int tid;
 
-    GuestMemory(RealSystem real, int tid) {
-        this.real = real;
+    GuestMemory(RealSystem realSystem, int tid) {
+        this.realSystem = realSystem;
         this.tid = tid;
     }
 
@@ -31,32 +31,32 @@ public final class GuestMemory {
     }
 
     public void read(long address, byte[] to, int offset, int length) {
-        for (int done = 0; done < length; done += RealSystem.BUFFER) {
-            int count = Math.min(RealSystem.BUFFER, length - done);
+        for (int done = 0; done < length; done += RealSystem.BUFFER_SIZE) {
+            int count = Math.min(RealSystem.BUFFER_SIZE, length - done);
             transfer(SystemCall.PROCESS_VM_READV, address + done, count);
-            real.drainBuffer(to, offset + done, count);
+            realSystem.drainBuffer(to, offset + done, count);
         }
     }
 
     public void write(long address, byte[] from, int offset, int length) {
-        for (int done = 0; done < length; done += RealSystem.BUFFER) {
-            int count = Math.min(RealSystem.BUFFER, length - done);
-            real.fillBuffer(from, offset + done, count);
+        for (int done = 0; done < length; done += RealSystem.BUFFER_SIZE) {
+            int count = Math.min(RealSystem.BUFFER_SIZE, length - done);
+            realSystem.fillBuffer(from, offset + done, count);
             transfer(SystemCall.PROCESS_VM_WRITEV, address + done, count);
         }
     }
 
     private void transfer(SystemCall call, long address, int count) {
-        long vectors = real.words(real.buffer(), count, address, count);
+        long vectors = realSystem.words(realSystem.buffer(), count, address, count);
         ErrnoException.failIf(
-                real.frequent(call, tid, vectors, 1, vectors + 2 * Long.BYTES, 1) != count,
+                realSystem.fastCall(call, tid, vectors, 1, vectors + 2 * Long.BYTES, 1) != count,
                 Errno.EFAULT);
     }
 
     /// Reads up to a page, with zeros for what is not mapped.
     public byte[] readMapped(long address, int length) {
         var bytes = new byte[length];
-        int first = (int) Math.min(length, Abi.PAGE - (address & Abi.PAGE - 1));
+        int first = (int) Math.min(length, Abi.PAGE_SIZE - (address & Abi.PAGE_SIZE - 1));
         try {
             read(address, bytes, 0, first);
             read(address + first, bytes, first, length - first);
@@ -66,16 +66,16 @@ public final class GuestMemory {
         }
     }
 
-    public ByteBuffer struct(long address, int size) {
+    public ByteBuffer readStruct(long address, int size) {
         return Abi.struct(read(address, size));
     }
 
     public long readLong(long address) {
-        return struct(address, Long.BYTES).getLong();
+        return readStruct(address, Long.BYTES).getLong();
     }
 
     public int readInt(long address) {
-        return struct(address, Integer.BYTES).getInt();
+        return readStruct(address, Integer.BYTES).getInt();
     }
 
     /// A string that ends with a zero byte.
@@ -83,7 +83,10 @@ public final class GuestMemory {
         var text = new ByteArrayOutputStream();
         while (text.size() < PATH_MAX) {
             long at = address + text.size();
-            var chunk = read(at, (int) Math.min(STRING_CHUNK, Abi.PAGE - (at & Abi.PAGE - 1)));
+            var chunk =
+                    read(
+                            at,
+                            (int) Math.min(STRING_CHUNK, Abi.PAGE_SIZE - (at & Abi.PAGE_SIZE - 1)));
             for (int i = 0; i < chunk.length; i++) {
                 if (chunk[i] == 0) {
                     text.write(chunk, 0, i);

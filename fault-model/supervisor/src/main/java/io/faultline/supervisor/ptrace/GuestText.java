@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /// valid UTF-8 becomes a private-use character, so that different names stay different.
 public final class GuestText {
     /// The character for the byte 0; only those for 0x80 to 0xFF occur.
-    private static final char ESCAPES = 0xEF00;
+    private static final char ESCAPE_BASE = 0xEF00;
 
     private static final char REPLACEMENT = 0xFFFD;
 
@@ -24,7 +24,7 @@ public final class GuestText {
         var output = CharBuffer.allocate(bytes.length);
         var decoder = StandardCharsets.UTF_8.newDecoder();
         while (decoder.decode(input, output, true).isError()) {
-            output.put((char) (ESCAPES + Byte.toUnsignedInt(input.get())));
+            output.put((char) (ESCAPE_BASE + Byte.toUnsignedInt(input.get())));
         }
         return output.flip().toString();
     }
@@ -33,7 +33,7 @@ public final class GuestText {
         var bytes = new ByteArrayOutputStream(text.length());
         int from = 0;
         for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) >> 7 == (ESCAPES >> 7 | 1)) {
+            if (text.charAt(i) >> 7 == (ESCAPE_BASE >> 7 | 1)) {
                 bytes.writeBytes(text.substring(from, i).getBytes(StandardCharsets.UTF_8));
                 bytes.write(text.charAt(i));
                 from = i + 1;

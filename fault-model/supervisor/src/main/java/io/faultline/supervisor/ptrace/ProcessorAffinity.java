@@ -13,21 +13,23 @@ import java.util.concurrent.locks.LockSupport;
 /// processor if its own is busy, so several workers spread over the machine. A call that fails only
 /// costs time.
 public final class ProcessorAffinity {
-    private static final MethodHandle GET_PROCESSOR = RealSystem.function("sched_getcpu", 0);
-    private static final MethodHandle GET_AFFINITY = RealSystem.function("sched_getaffinity", 3);
-    private static final MethodHandle SET_AFFINITY = RealSystem.function("sched_setaffinity", 3);
+    private static final MethodHandle GET_PROCESSOR = RealSystem.downcallHandle("sched_getcpu", 0);
+    private static final MethodHandle GET_AFFINITY =
+            RealSystem.downcallHandle("sched_getaffinity", 3);
+    private static final MethodHandle SET_AFFINITY =
+            RealSystem.downcallHandle("sched_setaffinity", 3);
 
     /// The size of `cpu_set_t`.
-    private static final long SIZE = 128;
+    private static final long CPU_SET_SIZE = 128;
 
-    private static final long PERIOD_NANOS = 100_000_000;
+    private static final long REPIN_PERIOD_NANOS = 100_000_000;
     private static final long SLEEP_NANOS = 20_000;
 
-    private static final ThreadLocal<ProcessorAffinity> OF_THREAD =
+    private static final ThreadLocal<ProcessorAffinity> PER_THREAD =
             ThreadLocal.withInitial(ProcessorAffinity::new);
 
-    private final MemorySegment allowed = Arena.ofAuto().allocate(SIZE, Long.BYTES);
-    private final MemorySegment chosen = Arena.ofAuto().allocate(SIZE, Long.BYTES);
+    private final MemorySegment allowedCpuSet = Arena.ofAuto().allocate(CPU_SET_SIZE, Long.BYTES);
+    private final MemorySegment pinnedCpuSet = Arena.ofAuto().allocate(CPU_SET_SIZE, Long.BYTES);
     private boolean isUsable;
     private int users;
 
@@ -40,9 +42,9 @@ public final class ProcessorAffinity {
 
     /// The affinity of the calling thread, which must [#release] it.
     public static ProcessorAffinity acquire() {
-        var affinity = OF_THREAD.get();
+        var affinity = PER_THREAD.get();
         if (affinity.users++ == 0) {
-            affinity.isUsable = invoke(GET_AFFINITY, 0, affinity.allowed) == 0;
+            affinity.isUsable = invoke(GET_AFFINITY, 0, affinity.allowedCpuSet) == 0;
         }
         return affinity;
     }
@@ -55,13 +57,13 @@ public final class ProcessorAffinity {
     }
 
     /// Moves a guest to the processor of the calling thread, before a step.
-    public void follow(Tracee tracee) {
-        if (isUsable && (processor < 0 || System.nanoTime() - pinnedAt > PERIOD_NANOS)) {
+    public void pinGuest(Tracee tracee) {
+        if (isUsable && (processor < 0 || System.nanoTime() - pinnedAt > REPIN_PERIOD_NANOS)) {
             pin();
         }
         if (tracee.processor != processor) {
             tracee.processor = processor;
-            invoke(SET_AFFINITY, tracee.tid(), chosen);
+            invoke(SET_AFFINITY, tracee.tid(), pinnedCpuSet);
         }
     }
 
@@ -73,16 +75,17 @@ public final class ProcessorAffinity {
         if (isUsable) {
             processor = current;
             pinnedAt = System.nanoTime();
-            chosen.fill((byte) 0)
+            pinnedCpuSet
+                    .fill((byte) 0)
                     .setAtIndex(ValueLayout.JAVA_LONG, current / Long.SIZE, 1L << current);
-            invoke(SET_AFFINITY, 0, chosen);
+            invoke(SET_AFFINITY, 0, pinnedCpuSet);
         }
     }
 
     private void unpin() {
         if (processor >= 0) {
             processor = -1;
-            invoke(SET_AFFINITY, 0, allowed);
+            invoke(SET_AFFINITY, 0, allowedCpuSet);
         }
     }
 
@@ -96,7 +99,7 @@ public final class ProcessorAffinity {
 
     private static int invoke(MethodHandle function, long tid, MemorySegment set) {
         try {
-            return (int) (long) function.invokeExact(tid, SIZE, set.address());
+            return (int) (long) function.invokeExact(tid, CPU_SET_SIZE, set.address());
         } catch (Throwable e) {
             throw new AssertionError(e);
         }

@@ -30,12 +30,12 @@ public record RealMachine(String kernel, Architecture.Processor real) {
             }
             return new RealMachine(
                     System.getProperty("os.version"),
-                    Abi.ARCHITECTURE.examine(fields, system::call));
+                    Abi.ARCHITECTURE.detectProcessor(fields, system::call));
         }
     }
 
     /// The processor that guests see.
-    public String processor() {
+    public String guestProcessor() {
         return real.fixed()
                 .map(it -> "the fixed " + it + " processor")
                 .orElse("the real " + real.model());

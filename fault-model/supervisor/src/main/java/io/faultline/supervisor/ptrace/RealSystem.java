@@ -24,37 +24,38 @@ import java.util.concurrent.TimeUnit;
 /// it.
 public final class RealSystem implements AutoCloseable {
     /// The size of the [#buffer].
-    public static final int BUFFER = 1 << 18;
+    public static final int BUFFER_SIZE = 1 << 18;
 
     public static final int AT_FDCWD = -100;
 
     private static final int PATH_MAX = 4096;
-    private static final int ARGUMENTS = 6;
+    private static final int MAX_ARGUMENTS = 6;
 
-    /// The size of the longest structure of [#words(long...)], which a [#vector] follows.
-    private static final int WORDS = 80;
+    /// The size of the longest structure of [#words(long...)], which a [#iovecAddress] follows.
+    private static final int MAX_STRUCT_WORDS = 80;
 
     private static final int EDQUOT = 122;
     private static final int CPUCLOCK_BITS = 3;
     private static final int CPUCLOCK_SCHED = 2;
 
-    private static final long ERRNO =
+    private static final long ERRNO_OFFSET =
             Linker.Option.captureStateLayout()
                     .byteOffset(MemoryLayout.PathElement.groupElement("errno"));
     private static final MethodHandle SYSCALL =
-            function(
+            downcallHandle(
                     "syscall",
-                    ARGUMENTS + 1,
+                    MAX_ARGUMENTS + 1,
                     Linker.Option.captureCallState("errno"),
                     Linker.Option.firstVariadicArg(1));
 
-    private static final MethodHandle WITHOUT_ERRNO =
-            function("syscall", ARGUMENTS + 1, Linker.Option.firstVariadicArg(1));
+    private static final MethodHandle SYSCALL_WITHOUT_ERRNO =
+            downcallHandle("syscall", MAX_ARGUMENTS + 1, Linker.Option.firstVariadicArg(1));
 
     private final Arena arena = Arena.ofConfined();
-    private final MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
-    private final MemorySegment buffer = arena.allocate(BUFFER, Long.BYTES);
-    private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, WORDS + 2);
+    private final MemorySegment capturedCallState =
+            arena.allocate(Linker.Option.captureStateLayout());
+    private final MemorySegment buffer = arena.allocate(BUFFER_SIZE, Long.BYTES);
+    private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, MAX_STRUCT_WORDS + 2);
     private final MemorySegment[] paths = {arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)};
     private int nextPath;
 
@@ -78,7 +79,7 @@ public final class RealSystem implements AutoCloseable {
 
     /// A function of the C library whose parameters and result are all passed as 64-bit words.
     @SuppressWarnings("restricted")
-    static MethodHandle function(String name, int parameters, Linker.Option... options) {
+    static MethodHandle downcallHandle(String name, int parameters, Linker.Option... options) {
         var linker = Linker.nativeLinker();
         var layouts = new MemoryLayout[parameters];
         Arrays.fill(layouts, ValueLayout.JAVA_LONG);
@@ -92,13 +93,13 @@ public final class RealSystem implements AutoCloseable {
     ///
     /// @return its result, or a negated error number
     public long call(SystemCall call, long... arguments) {
-        var all = Arrays.copyOf(arguments, ARGUMENTS);
+        var all = Arrays.copyOf(arguments, MAX_ARGUMENTS);
         try {
             while (true) {
                 long result =
                         (long)
                                 SYSCALL.invokeExact(
-                                        state,
+                                        capturedCallState,
                                         (long) call.number(),
                                         all[0],
                                         all[1],
@@ -109,7 +110,7 @@ public final class RealSystem implements AutoCloseable {
                 if (result != -1) {
                     return result;
                 }
-                int errno = state.get(ValueLayout.JAVA_INT, ERRNO);
+                int errno = capturedCallState.get(ValueLayout.JAVA_INT, ERRNO_OFFSET);
                 requireResources(errno);
                 if (errno != Errno.EINTR) {
                     return -errno;
@@ -137,12 +138,12 @@ public final class RealSystem implements AutoCloseable {
 
     /// A faster [#call], for one that rarely fails and has no effect if it does. Only a repetition
     /// captures the error number.
-    long frequent(SystemCall call, long first, long second, long third, long fourth, long fifth) {
+    long fastCall(SystemCall call, long first, long second, long third, long fourth, long fifth) {
         long result;
         try {
             result =
                     (long)
-                            WITHOUT_ERRNO.invokeExact(
+                            SYSCALL_WITHOUT_ERRNO.invokeExact(
                                     (long) call.number(), first, second, third, fourth, fifth, 0L);
         } catch (Throwable e) {
             throw new AssertionError(e);
@@ -153,7 +154,7 @@ public final class RealSystem implements AutoCloseable {
     /// Makes a call whose failure is the guest's.
     ///
     /// @throws ErrnoException if it fails
-    public long checked(SystemCall call, long... arguments) {
+    public long checkedCall(SystemCall call, long... arguments) {
         return ErrnoException.check(call(call, arguments));
     }
 
@@ -161,7 +162,7 @@ public final class RealSystem implements AutoCloseable {
     /// has ended.
     public long processorTime(int pid) {
         long clock = ~pid << CPUCLOCK_BITS | CPUCLOCK_SCHED;
-        return frequent(SystemCall.CLOCK_GETTIME, clock, wordsAddress, 0, 0, 0) < 0
+        return fastCall(SystemCall.CLOCK_GETTIME, clock, wordsAddress, 0, 0, 0) < 0
                 ? 0
                 : TimeUnit.SECONDS.toNanos(wordLongs.get(0)) + wordLongs.get(1);
     }
@@ -182,7 +183,7 @@ public final class RealSystem implements AutoCloseable {
     }
 
     /// A copy of the beginning of the [#buffer].
-    public byte[] buffered(long length) {
+    public byte[] copyOfBuffer(long length) {
         var bytes = new byte[(int) length];
         drainBuffer(bytes, 0, bytes.length);
         return bytes;
@@ -195,9 +196,11 @@ public final class RealSystem implements AutoCloseable {
     }
 
     /// The address of a `struct iovec` for the first words of that structure.
-    long vector(int count) {
-        wordLongs.put(WORDS, wordsAddress).put(WORDS + 1, (long) count * Long.BYTES);
-        return wordsAddress + WORDS * Long.BYTES;
+    long iovecAddress(int count) {
+        wordLongs
+                .put(MAX_STRUCT_WORDS, wordsAddress)
+                .put(MAX_STRUCT_WORDS + 1, (long) count * Long.BYTES);
+        return wordsAddress + MAX_STRUCT_WORDS * Long.BYTES;
     }
 
     /// The first words of the structure at [#words(long...)].
@@ -208,7 +211,7 @@ public final class RealSystem implements AutoCloseable {
     }
 
     /// Stores a path, and returns its address. The last two remain valid.
-    public long path(String path) {
+    public long storePath(String path) {
         var bytes = (path + '\0').getBytes(StandardCharsets.UTF_8);
         ErrnoException.failIf(bytes.length > PATH_MAX, Errno.ENAMETOOLONG);
         nextPath ^= 1;
@@ -218,21 +221,22 @@ public final class RealSystem implements AutoCloseable {
 
     /// The target of a symbolic link; empty for any other file.
     public Optional<String> readLink(String path) {
-        long length = call(SystemCall.READLINKAT, AT_FDCWD, path(path), buffer.address(), PATH_MAX);
+        long length =
+                call(SystemCall.READLINKAT, AT_FDCWD, storePath(path), buffer.address(), PATH_MAX);
         return length < 0
                 ? Optional.empty()
-                : Optional.of(new String(buffered(length), StandardCharsets.UTF_8));
+                : Optional.of(new String(copyOfBuffer(length), StandardCharsets.UTF_8));
     }
 
     /// The text of a file in `/proc`.
     public String readText(String path) {
-        long file = checked(SystemCall.OPENAT, AT_FDCWD, path(path), 0);
+        long file = checkedCall(SystemCall.OPENAT, AT_FDCWD, storePath(path), 0);
         long length = 0;
         for (long read = 1; read > 0; length += Math.max(0, read)) {
-            read = call(SystemCall.READ, file, buffer.address() + length, BUFFER - length);
+            read = call(SystemCall.READ, file, buffer.address() + length, BUFFER_SIZE - length);
         }
         call(SystemCall.CLOSE, file);
-        return new String(buffered(length), StandardCharsets.UTF_8);
+        return new String(copyOfBuffer(length), StandardCharsets.UTF_8);
     }
 
     @Override

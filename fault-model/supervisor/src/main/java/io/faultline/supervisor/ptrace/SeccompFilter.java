@@ -27,11 +27,11 @@ final class SeccompFilter {
     private static final int FLAG_SPEC_ALLOW = 4;
 
     /// Offsets in `struct seccomp_data`.
-    private static final int NUMBER = 0;
+    private static final int SYSCALL_NUMBER_OFFSET = 0;
 
-    private static final int ARCHITECTURE = 4;
-    private static final int FIRST_ARGUMENT = 16;
-    private static final int FOURTH_ARGUMENT = 40;
+    private static final int ARCHITECTURE_OFFSET = 4;
+    private static final int FIRST_ARGUMENT_OFFSET = 16;
+    private static final int FOURTH_ARGUMENT_OFFSET = 40;
 
     private static final int MAP_TYPE = 0x0F;
     private static final int SIGSEGV = 11;
@@ -39,10 +39,10 @@ final class SeccompFilter {
     private final List<Long> instructions = new ArrayList<>();
 
     private SeccompFilter() {
-        add(LOAD, 0, 0, ARCHITECTURE);
-        add(JUMP_IF_EQUAL, 1, 0, Abi.ARCHITECTURE.conventions().audit());
+        add(LOAD, 0, 0, ARCHITECTURE_OFFSET);
+        add(JUMP_IF_EQUAL, 1, 0, Abi.ARCHITECTURE.conventions().auditArch());
         add(RETURN, 0, 0, KILL_PROCESS);
-        add(LOAD, 0, 0, NUMBER);
+        add(LOAD, 0, 0, SYSCALL_NUMBER_OFFSET);
     }
 
     /// The filter of every guest.
@@ -52,15 +52,15 @@ final class SeccompFilter {
     static SeccompFilter allowing(Set<SystemCall> harmless) {
         var filter = new SeccompFilter();
         filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.RT_SIGACTION.number());
-        filter.add(LOAD, 0, 0, FIRST_ARGUMENT);
+        filter.add(LOAD, 0, 0, FIRST_ARGUMENT_OFFSET);
         filter.add(JUMP_IF_EQUAL, 0, 1, SIGSEGV);
         filter.add(RETURN, 0, 0, TRACE);
         filter.add(RETURN, 0, 0, ALLOW);
         harmless.stream()
                 .filter(call -> call.number() != SystemCall.ABSENT)
-                .forEach(call -> filter.decide(call, ALLOW));
+                .forEach(call -> filter.addRule(call, ALLOW));
         filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.MMAP.number());
-        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT);
+        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT_OFFSET);
         filter.add(AND, 0, 0, MAP_TYPE | Flag.MAP_ANONYMOUS.bit());
         filter.add(JUMP_IF_EQUAL, 0, 1, Flag.MAP_PRIVATE.bit() | Flag.MAP_ANONYMOUS.bit());
         filter.add(RETURN, 0, 0, ALLOW);
@@ -72,16 +72,16 @@ final class SeccompFilter {
     static SeccompFilter forMappings() {
         var filter = new SeccompFilter();
         Stream.of(SystemCall.MUNMAP, SystemCall.MPROTECT, SystemCall.MREMAP)
-                .forEach(call -> filter.decide(call, TRACE));
+                .forEach(call -> filter.addRule(call, TRACE));
         filter.add(JUMP_IF_EQUAL, 0, 3, SystemCall.MMAP.number());
-        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT);
+        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT_OFFSET);
         filter.add(JUMP_IF_SET, 0, 1, Flag.MAP_FIXED.bit());
         filter.add(RETURN, 0, 0, TRACE);
         filter.add(RETURN, 0, 0, ALLOW);
         return filter;
     }
 
-    private void decide(SystemCall call, int action) {
+    private void addRule(SystemCall call, int action) {
         add(JUMP_IF_EQUAL, 0, 1, call.number());
         add(RETURN, 0, 0, action);
     }
@@ -90,12 +90,13 @@ final class SeccompFilter {
     ///
     /// @return 0, or a negated error number
     long install(Tracee tracee) {
-        tracee.memory().writeLongs(SharedPages.SCRATCH, at(SharedPages.SCRATCH));
+        tracee.memory()
+                .writeLongs(SharedPages.SCRATCH_ADDRESS, encodeAt(SharedPages.SCRATCH_ADDRESS));
         return tracee.execute(
                 SystemCall.SECCOMP,
                 SET_MODE_FILTER,
                 FLAG_TSYNC | FLAG_SPEC_ALLOW,
-                SharedPages.SCRATCH);
+                SharedPages.SCRATCH_ADDRESS);
     }
 
     private void add(int code, int ifTrue, int ifFalse, int operand) {
@@ -103,7 +104,7 @@ final class SeccompFilter {
     }
 
     /// A `struct sock_fprog` and its instructions, for a given address.
-    private long[] at(long address) {
+    private long[] encodeAt(long address) {
         return LongStream.concat(
                         LongStream.of(instructions.size(), address + 2 * Long.BYTES),
                         instructions.stream().mapToLong(Long::longValue))

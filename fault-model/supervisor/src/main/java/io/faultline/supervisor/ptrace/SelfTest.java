@@ -11,7 +11,7 @@ import java.util.Set;
 /// silence.
 public final class SelfTest {
     private static final int SIGSEGV = 11;
-    private static final long COUNTER = 0x1234_5678;
+    private static final long TEST_COUNTER_VALUE = 0x1234_5678;
 
     private SelfTest() {}
 
@@ -23,24 +23,25 @@ public final class SelfTest {
         try (var real = new RealSystem();
                 var shared = new SharedPages(real)) {
             // Only an address at the start of a page is valid here.
-            if (real.call(SystemCall.MADVISE, shared.address() + Abi.PAGE, 0, 0) < 0) {
+            if (real.call(SystemCall.MADVISE, shared.address() + Abi.PAGE_SIZE, 0, 0) < 0) {
                 throw new GuestLauncher.DeniedException(
                         "this kernel's memory pages are larger than 4 kB; use a kernel with pages"
                                 + " of 4 kB, for example in a virtual machine");
             }
-            long code = shared.code(Abi.INSTRUCTIONS.selfTest());
+            long code = shared.code(Abi.INSTRUCTIONS.selfTestCode());
             var tracee = new GuestLauncher(real, shared, () -> 0).spawn(harmless);
             try {
                 tracee.jump(code);
                 require(
                         "a read of the processor's counter was not trapped",
                         tracee.resume(0).signal() == SIGSEGV
-                                && tracee.emulateTrapped(COUNTER) == InstructionSet.Trap.COUNTER);
+                                && tracee.emulateTrapped(TEST_COUNTER_VALUE)
+                                        == InstructionSet.Trap.COUNTER);
                 require(
                         "a system call was not intercepted",
                         tracee.resume(0).isIntercepted()
                                 && tracee.registers().callNumber() == SystemCall.CLOCK_SPIN.number()
-                                && tracee.registers().argument(0) == COUNTER);
+                                && tracee.registers().argument(0) == TEST_COUNTER_VALUE);
             } finally {
                 tracee.kill();
                 tracee.reap();

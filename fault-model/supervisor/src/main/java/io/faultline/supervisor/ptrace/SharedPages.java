@@ -19,43 +19,45 @@ public final class SharedPages implements AutoCloseable {
     static final int DESCRIPTOR = 3;
 
     /// The address of the room for arguments, in a guest.
-    public static final long SCRATCH = Abi.FREE_ADDRESS + 2 * Abi.PAGE;
+    public static final long SCRATCH_ADDRESS = Abi.FREE_ADDRESS + 2 * Abi.PAGE_SIZE;
 
-    static final long VDSO = Abi.FREE_ADDRESS + Abi.PAGE;
+    static final long VDSO = Abi.FREE_ADDRESS + Abi.PAGE_SIZE;
 
-    /// The offset of the last page, which holds the code of [#counted] functions.
-    private static final int JUMPS = 64 * Abi.PAGE;
+    /// The offset of the last page, which holds the code of [#countingTrampoline] functions.
+    private static final int JUMP_PAGE_OFFSET = 64 * Abi.PAGE_SIZE;
 
-    private static final int SIZE = JUMPS + Abi.PAGE;
+    private static final int SIZE = JUMP_PAGE_OFFSET + Abi.PAGE_SIZE;
 
     /// The offset of the budget of their calls, after the clock's words.
-    private static final int CALLS = 24;
+    private static final int CALL_BUDGET_OFFSET = 24;
 
     private static final int READ_WRITE = 3;
     private static final int READ_WRITE_EXECUTE = 7;
 
     private static final byte[] VDSO_IMAGE = Abi.INSTRUCTIONS.vdso().image();
-    private static final int JUMP_SIZE = Abi.INSTRUCTIONS.countingJump(0).length;
+    private static final int JUMP_SIZE = Abi.INSTRUCTIONS.countingJumpCode(0).length;
 
     /// Only their targets change later: new code could miss the processor's instruction cache.
-    private static final byte[] JUMP_CODE = jumps();
+    private static final byte[] JUMP_CODE = jumpCode();
 
     private final List<Long> countedFunctions = new ArrayList<>();
-    private final RealSystem real;
+    private final RealSystem realSystem;
     private final long file;
     private final MemorySegment pages;
     private final ByteBuffer clock;
 
     @SuppressWarnings("restricted")
-    public SharedPages(RealSystem real) {
-        this.real = real;
+    public SharedPages(RealSystem realSystem) {
+        this.realSystem = realSystem;
         file =
-                real.checked(
-                        SystemCall.MEMFD_CREATE, real.path("faultline"), Flag.MFD_CLOEXEC.bit());
-        real.checked(SystemCall.FTRUNCATE, file, SIZE);
+                realSystem.checkedCall(
+                        SystemCall.MEMFD_CREATE,
+                        realSystem.storePath("faultline"),
+                        Flag.MFD_CLOEXEC.bit());
+        realSystem.checkedCall(SystemCall.FTRUNCATE, file, SIZE);
         pages =
                 MemorySegment.ofAddress(
-                                real.checked(
+                                realSystem.checkedCall(
                                         SystemCall.MMAP,
                                         0,
                                         SIZE,
@@ -65,13 +67,15 @@ public final class SharedPages implements AutoCloseable {
                                         0))
                         .reinterpret(SIZE);
         clock = pages.asByteBuffer().order(ByteOrder.nativeOrder());
-        clock.put(Abi.PAGE, VDSO_IMAGE).put(JUMPS, JUMP_CODE);
+        clock.put(Abi.PAGE_SIZE, VDSO_IMAGE).put(JUMP_PAGE_OFFSET, JUMP_CODE);
     }
 
-    private static byte[] jumps() {
-        var page = Abi.struct(Abi.PAGE);
+    private static byte[] jumpCode() {
+        var page = Abi.struct(Abi.PAGE_SIZE);
         while (page.hasRemaining()) {
-            page.put(Abi.INSTRUCTIONS.countingJump(CALLS - JUMPS - page.position()));
+            page.put(
+                    Abi.INSTRUCTIONS.countingJumpCode(
+                            CALL_BUDGET_OFFSET - JUMP_PAGE_OFFSET - page.position()));
         }
         return page.array();
     }
@@ -100,27 +104,27 @@ public final class SharedPages implements AutoCloseable {
     /// Sets the clock that guests read, in nanoseconds.
     ///
     /// @param reads how often they may read it before they stop
-    /// @param calls how often they may call a [#counted] function before they stop
+    /// @param calls how often they may call a [#countingTrampoline] function before they stop
     public void setClock(long monotonic, long realtimeOffset, long reads, long calls) {
-        clock.putLong(CALLS, calls);
-        clock.putLong(Vdso.MONOTONIC, monotonic);
-        clock.putLong(Vdso.REALTIME_OFFSET, realtimeOffset);
-        clock.putLong(Vdso.BUDGET, reads);
+        clock.putLong(CALL_BUDGET_OFFSET, calls);
+        clock.putLong(Vdso.MONOTONIC_SLOT, monotonic);
+        clock.putLong(Vdso.REALTIME_OFFSET_SLOT, realtimeOffset);
+        clock.putLong(Vdso.BUDGET_SLOT, reads);
     }
 
     /// The monotonic clock, which the guests' reads have advanced.
     public long clock() {
-        return clock.getLong(Vdso.MONOTONIC);
+        return clock.getLong(Vdso.MONOTONIC_SLOT);
     }
 
     /// The address of code that counts the calls of a function, and jumps to it; the function's own
     /// if the page is full.
-    public long counted(long function) {
+    public long countingTrampoline(long function) {
         int index =
                 countedFunctions.contains(function)
                         ? countedFunctions.indexOf(function)
                         : countedFunctions.size();
-        int offset = JUMPS + index * JUMP_SIZE;
+        int offset = JUMP_PAGE_OFFSET + index * JUMP_SIZE;
         if (offset == SIZE) {
             return function;
         }
@@ -133,19 +137,19 @@ public final class SharedPages implements AutoCloseable {
 
     /// Stores code before any guest maps the pages, and returns its address in a guest.
     long code(byte[] code) {
-        clock.put(JUMPS - Abi.PAGE, code);
-        return Abi.FREE_ADDRESS + JUMPS - Abi.PAGE;
+        clock.put(JUMP_PAGE_OFFSET - Abi.PAGE_SIZE, code);
+        return Abi.FREE_ADDRESS + JUMP_PAGE_OFFSET - Abi.PAGE_SIZE;
     }
 
     /// Stores a path, and returns its address in a guest.
-    public long path(String path) {
-        pages.setString(SCRATCH - Abi.FREE_ADDRESS, path);
-        return SCRATCH;
+    public long storePath(String path) {
+        pages.setString(SCRATCH_ADDRESS - Abi.FREE_ADDRESS, path);
+        return SCRATCH_ADDRESS;
     }
 
     @Override
     public void close() {
-        real.call(SystemCall.MUNMAP, pages.address(), SIZE);
-        real.call(SystemCall.CLOSE, file);
+        realSystem.call(SystemCall.MUNMAP, pages.address(), SIZE);
+        realSystem.call(SystemCall.CLOSE, file);
     }
 }

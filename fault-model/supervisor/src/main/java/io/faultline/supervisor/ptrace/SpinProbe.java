@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
 /// probe began.
 public final class SpinProbe {
     /// The longest round that is recognised, in instructions.
-    public static final int LONGEST = 2000;
+    public static final int MAX_CYCLE_LENGTH = 2000;
 
     /// How often a round must repeat.
     private static final int REPETITIONS = 3;
@@ -42,9 +42,9 @@ public final class SpinProbe {
 
     /// Whether the thread is in a loop that changes nothing.
     ///
-    /// @param longest in instructions, at most [#LONGEST]
+    /// @param longest in instructions, at most [#MAX_CYCLE_LENGTH]
     public boolean findCycle(int longest) {
-        return stepping(() -> follow(longest));
+        return withSingleStepping(() -> traceCycle(longest));
     }
 
     /// The instructions in one round of the cycle that was found.
@@ -56,31 +56,31 @@ public final class SpinProbe {
     /// is short.
     public Set<Long> findLoop() {
         var addresses = new HashSet<Long>();
-        return stepping(() ->
-                visits(it -> {
+        return withSingleStepping(() ->
+                visitsOnly(it -> {
                     addresses.add(it);
                     return true;
                 })
-                        && visits(addresses::contains))
+                        && visitsOnly(addresses::contains))
                 ? addresses
                 : Set.of();
     }
 
     /// Whether the thread keeps to the addresses of a loop.
     public boolean staysIn(Set<Long> loop) {
-        return stepping(() -> visits(loop::contains));
+        return withSingleStepping(() -> visitsOnly(loop::contains));
     }
 
-    private boolean visits(LongPredicate accepts) {
-        for (int i = 0; i < LONGEST; i++) {
-            if (step().length == 0 || !accepts.test(tracee.fetch().instructionPointer())) {
+    private boolean visitsOnly(LongPredicate accepts) {
+        for (int i = 0; i < MAX_CYCLE_LENGTH; i++) {
+            if (step().length == 0 || !accepts.test(tracee.readRegisters().instructionPointer())) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean stepping(BooleanSupplier probe) {
+    private boolean withSingleStepping(BooleanSupplier probe) {
         if (stop.isPresent()) {
             return false;
         }
@@ -100,7 +100,7 @@ public final class SpinProbe {
         return Abi.INSTRUCTIONS.prepareSteps(tracee.state(), this::singleStep);
     }
 
-    private boolean follow(int longest) {
+    private boolean traceCycle(int longest) {
         var round = new ArrayList<long[]>();
         var state = step();
         while (state.length > 0

@@ -5,20 +5,20 @@ import io.faultline.supervisor.arch.StoppedThread;
 
 /// Reads and writes the registers and the memory of a stopped thread, for the code of an
 /// [io.faultline.supervisor.arch.Architecture].
-record ThreadState(RealSystem real, Tracee tracee) implements StoppedThread {
+record ThreadState(RealSystem realSystem, Tracee tracee) implements StoppedThread {
     private static final int GETREGSET = 0x4204;
     private static final int SETREGSET = 0x4205;
 
     @Override
     public long[] readRegisterSet(int type, int words) {
-        tracee.ptrace(GETREGSET, type, real.vector(words));
-        return real.readWords(words);
+        tracee.ptrace(GETREGSET, type, realSystem.iovecAddress(words));
+        return realSystem.readWords(words);
     }
 
     @Override
     public void writeRegisterSet(int type, long... words) {
-        real.words(words);
-        tracee.ptrace(SETREGSET, type, real.vector(words.length));
+        realSystem.words(words);
+        tracee.ptrace(SETREGSET, type, realSystem.iovecAddress(words.length));
     }
 
     @Override

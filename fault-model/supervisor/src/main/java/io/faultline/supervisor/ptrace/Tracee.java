@@ -28,7 +28,7 @@ public final class Tracee {
     static final int TRAP_TRACE = 2;
 
     private static final MethodHandle RAW_CALL =
-            RealSystem.function("syscall", 3, Linker.Option.firstVariadicArg(1));
+            RealSystem.downcallHandle("syscall", 3, Linker.Option.firstVariadicArg(1));
 
     private static final int PEEKTEXT = 1;
     private static final int POKETEXT = 4;
@@ -51,7 +51,7 @@ public final class Tracee {
     private static final int SIGKILL = 9;
     private static final int ERESTARTSYS = 512;
 
-    private final RealSystem real;
+    private final RealSystem realSystem;
     private final int tid;
     private final GuestMemory memory;
     private final StoppedThread state;
@@ -71,12 +71,12 @@ public final class Tracee {
     /// The processor to which [ProcessorAffinity] has pinned it; -1 for none.
     int processor = -1;
 
-    Tracee(RealSystem real, int tid, boolean isFiltered) {
-        this.real = real;
+    Tracee(RealSystem realSystem, int tid, boolean isFiltered) {
+        this.realSystem = realSystem;
         this.tid = tid;
         this.isFiltered = isFiltered;
-        this.memory = new GuestMemory(real, tid);
-        this.state = new ThreadState(real, this);
+        this.memory = new GuestMemory(realSystem, tid);
+        this.state = new ThreadState(realSystem, this);
     }
 
     /// The real thread id.
@@ -94,17 +94,17 @@ public final class Tracee {
 
     /// Attaches to a running process, and stops it at the entry of its next system call.
     void seize() {
-        real.checked(SystemCall.PTRACE, SEIZE, tid, 0, OPTIONS);
+        realSystem.checkedCall(SystemCall.PTRACE, SEIZE, tid, 0, OPTIONS);
         ptrace(INTERRUPT, 0, 0);
         await();
         do {
             advance(SYSCALL, PtraceStop::isCallBoundary);
-            load();
+            loadRegisters();
         } while (!registers.isAtCallEntry());
         isAtEntry = true;
     }
 
-    void filterInstalled() {
+    void markFilterInstalled() {
         isFiltered = true;
     }
 
@@ -115,7 +115,7 @@ public final class Tracee {
         var stop = request(CONT, signal);
         isAtEntry = stop.isIntercepted();
         if (isAtEntry) {
-            load();
+            loadRegisters();
         }
         return stop;
     }
@@ -142,27 +142,27 @@ public final class Tracee {
 
     /// Makes the thread continue at an address.
     void jump(long address) {
-        store(registers.copy().jumpToCall(address, 0));
+        writeRegisters(registers.copy().jumpToCall(address, 0));
         isAtEntry = false;
     }
 
-    /// Makes the real kernel execute a call for this thread. The thread then needs [#finish] or
-    /// [#restart].
+    /// Makes the real kernel execute a call for this thread. The thread then needs [#finishCall] or
+    /// [#restartCall].
     ///
     /// @return the result, or a negated error number
     public long execute(SystemCall call, long... arguments) {
-        enter();
-        store(registers.copy().replaceCall(call, arguments));
+        advanceToCallEntry();
+        writeRegisters(registers.copy().replaceCall(call, arguments));
         isAtEntry = false;
         var stop = request(SYSCALL, 0);
         if (stop.hasCloned()) {
-            adopt((int) eventMessage());
+            adoptClone((int) eventMessage());
         }
         if (!stop.isCallBoundary()) {
             requireAlive(stop);
             advance(SYSCALL, PtraceStop::isCallBoundary);
         }
-        var after = fetch();
+        var after = readRegisters();
         if (stop.hasExecuted()) {
             registers = after;
         }
@@ -171,10 +171,10 @@ public final class Tracee {
 
     /// Makes the real kernel execute a call while the thread is stopped at a signal, and leaves the
     /// thread as it was.
-    public long executeAside(SystemCall call, long... arguments) {
-        registers = fetch();
+    public long executePreservingState(SystemCall call, long... arguments) {
+        registers = readRegisters();
         long result = execute(call, arguments);
-        store(registers);
+        writeRegisters(registers);
         return result;
     }
 
@@ -183,7 +183,7 @@ public final class Tracee {
         long result = SeccompFilter.forMappings().install(this);
         if (result != 0) {
             throw new IllegalStateException(
-                    "cannot add a seccomp filter: " + Errno.text((int) -result));
+                    "cannot add a seccomp filter: " + Errno.message((int) -result));
         }
     }
 
@@ -191,28 +191,32 @@ public final class Tracee {
     ///
     /// @return 0, or a negated error number if the real hard limit is lower
     public long setLimit(Resource resource, long soft) {
-        real.call(SystemCall.PRLIMIT64, tid, resource.number(), 0, real.words());
-        return real.call(
+        realSystem.call(SystemCall.PRLIMIT64, tid, resource.number(), 0, realSystem.words());
+        return realSystem.call(
                 SystemCall.PRLIMIT64,
                 tid,
                 resource.number(),
-                real.words(soft, real.readWords(2)[1]),
+                realSystem.words(soft, realSystem.readWords(2)[1]),
                 0);
     }
 
     /// The address of its `struct robust_list_head`; 0 if it has none.
     public long robustList() {
         long result =
-                real.call(SystemCall.GET_ROBUST_LIST, tid, real.words(), real.words() + Long.BYTES);
-        return result < 0 ? 0 : real.readWords(1)[0];
+                realSystem.call(
+                        SystemCall.GET_ROBUST_LIST,
+                        tid,
+                        realSystem.words(),
+                        realSystem.words() + Long.BYTES);
+        return result < 0 ? 0 : realSystem.readWords(1)[0];
     }
 
     /// Brings the thread to the entry of a harmless call, without running any of its own code.
-    private void enter() {
+    private void advanceToCallEntry() {
         if (!isAtEntry) {
             long mask = signalMask();
             setSignalMask(-1);
-            store(registers.copy().jumpToCall(callAddress, SystemCall.GETPID.number()));
+            writeRegisters(registers.copy().jumpToCall(callAddress, SystemCall.GETPID.number()));
             advance(
                     isFiltered ? CONT : SYSCALL,
                     isFiltered ? PtraceStop::isIntercepted : PtraceStop::isCallBoundary);
@@ -220,11 +224,11 @@ public final class Tracee {
         }
     }
 
-    private void adopt(int child) {
-        clone = new Tracee(real, child, true);
+    private void adoptClone(int child) {
+        clone = new Tracee(realSystem, child, true);
         clone.await();
-        clone.load();
-        clone.store(clone.registers.withArgumentsOf(registers));
+        clone.loadRegisters();
+        clone.writeRegisters(clone.registers.withArgumentsOf(registers));
     }
 
     /// The thread that the last executed `clone` has created. It has not run yet.
@@ -233,19 +237,20 @@ public final class Tracee {
     }
 
     /// After `execve`, names a system call instruction in the new program.
-    void callAt(long address) {
+    void setCallAddress(long address) {
         callAddress = address;
     }
 
     /// Makes the intercepted call return a result.
-    public void finish(long result) {
-        store(registers.copy().returning(result));
+    public void finishCall(long result) {
+        writeRegisters(registers.copy().withResult(result));
         isAtEntry = false;
     }
 
     /// Makes the thread repeat the intercepted call.
-    public void restart() {
-        store(registers.copy().jumpToCall(registers.callAddress(), registers.callNumber()));
+    public void restartCall() {
+        writeRegisters(
+                registers.copy().jumpToCall(registers.callAddress(), registers.callNumber()));
         isAtEntry = false;
     }
 
@@ -257,15 +262,15 @@ public final class Tracee {
     public void interrupt() {
         // Where the result overwrites the first argument, a restart takes that from this call.
         execute(SystemCall.GETPID, registers.argument(0));
-        store(registers.copy().interrupted(-ERESTARTSYS));
+        writeRegisters(registers.copy().withRestartableResult(-ERESTARTSYS));
         ptrace(INTERRUPT, 0, 0);
         advance(CONT, PtraceStop::isInterruption);
     }
 
     /// Ends this thread alone. It must not be the first thread of its process.
     public void exit() {
-        enter();
-        store(registers.copy().replaceCall(SystemCall.EXIT, 0));
+        advanceToCallEntry();
+        writeRegisters(registers.copy().replaceCall(SystemCall.EXIT, 0));
         ptrace(CONT, 0, 0);
         reap();
     }
@@ -273,12 +278,12 @@ public final class Tracee {
     /// Kills the whole process. Each of its threads must then be [reaped][#reap], the first one
     /// last.
     public void kill() {
-        real.call(SystemCall.KILL, tid, SIGKILL);
+        realSystem.call(SystemCall.KILL, tid, SIGKILL);
     }
 
     /// Resumes a dying thread, if it is stopped.
     public void release() {
-        real.call(SystemCall.PTRACE, CONT, tid, 0, 0);
+        realSystem.call(SystemCall.PTRACE, CONT, tid, 0, 0);
     }
 
     /// Waits until a dying thread is gone.
@@ -303,8 +308,8 @@ public final class Tracee {
     /// Overwrites code, which the thread itself cannot write.
     public void patch(long address, byte[] code) {
         for (int done = 0; done < code.length; done += Long.BYTES) {
-            ptrace(PEEKTEXT, address + done, real.words());
-            var word = Abi.struct(Long.BYTES).putLong(0, real.readWords(1)[0]);
+            ptrace(PEEKTEXT, address + done, realSystem.words());
+            var word = Abi.struct(Long.BYTES).putLong(0, realSystem.readWords(1)[0]);
             word.put(code, done, Math.min(Long.BYTES, code.length - done));
             ptrace(POKETEXT, address + done, word.getLong(0));
         }
@@ -312,30 +317,30 @@ public final class Tracee {
 
     /// The blocked signals; bit 0 stands for signal 1.
     public long signalMask() {
-        ptrace(GETSIGMASK, Long.BYTES, real.words());
-        return real.readWords(1)[0];
+        ptrace(GETSIGMASK, Long.BYTES, realSystem.words());
+        return realSystem.readWords(1)[0];
     }
 
     public void setSignalMask(long mask) {
-        ptrace(SETSIGMASK, Long.BYTES, real.words(mask));
+        ptrace(SETSIGMASK, Long.BYTES, realSystem.words(mask));
     }
 
     /// The `si_code` of the signal at which it has stopped.
     public int signalCode() {
-        ptrace(GETSIGINFO, 0, real.words());
-        return (int) real.readWords(2)[1];
+        ptrace(GETSIGINFO, 0, realSystem.words());
+        return (int) realSystem.readWords(2)[1];
     }
 
     /// Replaces the `siginfo_t` of the signal at which it has stopped.
-    public void describeSignal(ByteBuffer info) {
+    public void setSignalInfo(ByteBuffer info) {
         var words = new long[SIGNAL_INFO_SIZE / Long.BYTES];
         info.rewind().asLongBuffer().get(words);
-        ptrace(SETSIGINFO, 0, real.words(words));
+        ptrace(SETSIGINFO, 0, realSystem.words(words));
     }
 
     private long eventMessage() {
-        ptrace(GETEVENTMSG, 0, real.words());
-        return real.readWords(1)[0];
+        ptrace(GETEVENTMSG, 0, realSystem.words());
+        return realSystem.readWords(1)[0];
     }
 
     private void advance(int how, Predicate<PtraceStop> target) {
@@ -346,12 +351,12 @@ public final class Tracee {
 
     private void requireAlive(PtraceStop stop) {
         if (stop.isExit()) {
-            throw killedOutside();
+            throw externalKillException();
         }
     }
 
     /// The failure of a run whose guest was killed by something other than the simulation.
-    public IllegalStateException killedOutside() {
+    public IllegalStateException externalKillException() {
         return new IllegalStateException(
                 "the real process "
                         + tid
@@ -364,32 +369,33 @@ public final class Tracee {
     }
 
     private PtraceStop await() {
-        long result = real.frequent(SystemCall.WAIT4, tid, real.words(), WAIT_ALL, 0, 0);
-        return new PtraceStop(result < 0 ? SIGKILL : (int) real.readWords(1)[0]);
+        long result =
+                realSystem.fastCall(SystemCall.WAIT4, tid, realSystem.words(), WAIT_ALL, 0, 0);
+        return new PtraceStop(result < 0 ? SIGKILL : (int) realSystem.readWords(1)[0]);
     }
 
-    private void load() {
-        registers = fetch();
+    private void loadRegisters() {
+        registers = readRegisters();
         callAddress = registers.callAddress();
     }
 
-    Registers fetch() {
+    Registers readRegisters() {
         return Abi.ARCHITECTURE.readRegisters(state);
     }
 
-    private void store(Registers values) {
+    private void writeRegisters(Registers values) {
         values.writeTo(state);
     }
 
     void ptrace(int request, long address, long data) {
-        long result = real.frequent(SystemCall.PTRACE, request, tid, address, data, 0);
+        long result = realSystem.fastCall(SystemCall.PTRACE, request, tid, address, data, 0);
         if (result == -Errno.ESRCH) {
-            throw killedOutside();
+            throw externalKillException();
         }
         if (result < 0) {
             throw new IllegalStateException(
                     "ptrace request 0x%x has failed: %s"
-                            .formatted(request, Errno.text((int) -result)));
+                            .formatted(request, Errno.message((int) -result)));
         }
     }
 }

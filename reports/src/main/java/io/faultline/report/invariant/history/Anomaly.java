@@ -36,14 +36,14 @@ public record Anomaly(
     }
 
     /// A call that no order of the other calls explains.
-    static Anomaly unordered(Call call, List<Call> others) {
+    static Anomaly noValidOrder(Call call, List<Call> others) {
         var names =
                 others.stream()
                         .sorted(Comparator.comparingInt(Call::begin))
                         .map(Call::describe)
                         .toList();
         if (names.isEmpty()) {
-            return unwritten(call);
+            return unwrittenValue(call);
         }
         var head = String.join(", ", names.subList(0, names.size() - 1));
         return of(
@@ -58,7 +58,7 @@ public record Anomaly(
     }
 
     /// A call that saw something before any call wrote it.
-    static Anomaly unwritten(Call call) {
+    static Anomaly unwrittenValue(Call call) {
         return of(call, List.of(), call.describe() + " saw a value that no call had written");
     }
 }

@@ -12,53 +12,55 @@ import java.util.stream.Collectors;
 /// class picks the few earlier calls that best show the contradiction and builds the [Anomaly].
 final class AnomalyExplainer {
 
-    private static final int NAMED = 4;
+    private static final int MAX_CITED_CALLS = 4;
 
-    private final Call stuck;
-    private final List<Call> earlier; // latest first
+    private final Call failingCall;
+    private final List<Call> earlierCalls; // latest first
 
-    private AnomalyExplainer(Call stuck, List<Call> calls) {
-        this.stuck = stuck;
-        earlier =
+    private AnomalyExplainer(Call failingCall, List<Call> calls) {
+        this.failingCall = failingCall;
+        earlierCalls =
                 calls.reversed().stream()
-                        .filter(call -> call.begin() < stuck.end() && !call.equals(stuck))
+                        .filter(call ->
+                                call.begin() < failingCall.end() && !call.equals(failingCall))
                         .toList();
     }
 
     /// Names the calls that last changed or saw what a call disagrees about.
-    static Anomaly of(Call stuck, List<Call> calls) {
+    static Anomaly explain(Call stuck, List<Call> calls) {
         var witness = new AnomalyExplainer(stuck, calls);
-        return stuck.isSnapshot() ? witness.ofSnapshot() : witness.ofValue();
+        return stuck.isSnapshot() ? witness.explainSnapshot() : witness.explainValue();
     }
 
     /// For a list that only grows, an acknowledged item that a read lacks says it all.
-    private Anomaly ofValue() {
-        var seen = Set.copyOf(stuck.items());
+    private Anomaly explainValue() {
+        var seen = Set.copyOf(failingCall.items());
         return lastReturned(call -> call.is(Operation.APPEND) && !seen.contains(call.item()))
                 .filter(_ ->
-                        stuck.is(Operation.READ)
-                                && earlier.stream().noneMatch(it -> it.is(Operation.WRITE)))
-                .map(append -> naming(append::equals))
-                .orElseGet(() -> naming(_ -> true));
+                        failingCall.is(Operation.READ)
+                                && earlierCalls.stream().noneMatch(it -> it.is(Operation.WRITE)))
+                .map(append -> anomalyCiting(append::equals))
+                .orElseGet(() -> anomalyCiting(_ -> true));
     }
 
-    private Anomaly ofSnapshot() {
+    private Anomaly explainSnapshot() {
         var added = items(call -> call.is(Operation.ADD));
-        var unwritten = stuck.items().stream().filter(item -> !added.contains(item)).findFirst();
+        var unwritten =
+                failingCall.items().stream().filter(item -> !added.contains(item)).findFirst();
         if (unwritten.isPresent()) {
             return new Anomaly(
-                    stuck.end(),
+                    failingCall.end(),
                     "%s saw '%s', which no call had added"
-                            .formatted(stuck.describe(), unwritten.get()),
-                    List.of(stuck.begin()),
+                            .formatted(failingCall.describe(), unwritten.get()),
+                    List.of(failingCall.begin()),
                     List.of(unwritten.get()),
-                    stuck.servers().collect(Collectors.toSet()));
+                    failingCall.servers().collect(Collectors.toSet()));
         }
-        var listed = Set.copyOf(stuck.items());
+        var listed = Set.copyOf(failingCall.items());
         var removed = items(call -> call.mutates() && !call.is(Operation.ADD));
         Predicate<String> isMissing = item -> !listed.contains(item) && !removed.contains(item);
         return lastReturned(call -> call.is(Operation.ADD) && isMissing.test(call.item()))
-                .map(add -> naming(add::equals))
+                .map(add -> anomalyCiting(add::equals))
                 .or(() ->
                         lastReturned(call -> call.is(Operation.LIST))
                                 .flatMap(list ->
@@ -66,39 +68,43 @@ final class AnomalyExplainer {
                                                 .filter(isMissing)
                                                 .findFirst()
                                                 .map(item ->
-                                                        naming(call ->
+                                                        anomalyCiting(call ->
                                                                 call.equals(list)
                                                                         || call.item()
                                                                                 .equals(item)))))
-                .orElseGet(() -> naming(_ -> true));
+                .orElseGet(() -> anomalyCiting(_ -> true));
     }
 
     private Set<String> items(Predicate<Call> filter) {
-        return earlier.stream().filter(filter).map(Call::item).collect(Collectors.toSet());
+        return earlierCalls.stream().filter(filter).map(Call::item).collect(Collectors.toSet());
     }
 
     private Optional<Call> lastReturned(Predicate<Call> filter) {
-        return earlier.stream()
-                .filter(call -> call.end() < stuck.begin())
+        return earlierCalls.stream()
+                .filter(call -> call.end() < failingCall.begin())
                 .filter(filter)
                 .findFirst();
     }
 
-    private Anomaly naming(Predicate<Call> filter) {
-        return Anomaly.unordered(
-                stuck,
-                earlier.stream().filter(filter).filter(this::isRelated).limit(NAMED).toList());
+    private Anomaly anomalyCiting(Predicate<Call> filter) {
+        return Anomaly.noValidOrder(
+                failingCall,
+                earlierCalls.stream()
+                        .filter(filter)
+                        .filter(this::isRelated)
+                        .limit(MAX_CITED_CALLS)
+                        .toList());
     }
 
     private boolean isRelated(Call call) {
-        if (stuck.operation().isOfLocks()) {
-            return call.end() < stuck.end();
+        if (failingCall.operation().isOfLocks()) {
+            return call.end() < failingCall.end();
         }
-        if (stuck.operation().isOfSets()
-                && !stuck.isSnapshot()
-                && !call.item().equals(stuck.item())) {
+        if (failingCall.operation().isOfSets()
+                && !failingCall.isSnapshot()
+                && !call.item().equals(failingCall.item())) {
             return false;
         }
-        return call.mutates() || call.end() < stuck.begin();
+        return call.mutates() || call.end() < failingCall.begin();
     }
 }

@@ -18,25 +18,29 @@ import java.util.stream.Stream;
 /// response names can only be counted against the unanswered writes.
 final class AssignedIds {
 
-    private static final int NAMED = 3;
+    private static final int MAX_CITED = 3;
 
-    private final ClientHistory log;
+    private final ClientHistory history;
     private final ObjectHistory set;
     private final Set<String> acknowledged;
 
     /// The writes with more than one attempt that may have taken effect.
-    private final List<Call> resent;
+    private final List<Call> resentWrites;
 
-    private AssignedIds(ClientHistory log, ObjectHistory set) {
-        this.log = log;
+    private AssignedIds(ClientHistory history, ObjectHistory set) {
+        this.history = history;
         this.set = set;
         acknowledged =
-                set.answered(Operation.ADD).stream().map(Call::item).collect(Collectors.toSet());
-        resent =
-                set.all(Operation.ADD).stream().filter(it -> log.receivers(it).size() > 1).toList();
+                set.answeredCalls(Operation.ADD).stream()
+                        .map(Call::item)
+                        .collect(Collectors.toSet());
+        resentWrites =
+                set.callsOf(Operation.ADD).stream()
+                        .filter(it -> history.receivers(it).size() > 1)
+                        .toList();
     }
 
-    private static List<AssignedIds> in(ClientHistory log) {
+    private static List<AssignedIds> forEachSet(ClientHistory log) {
         return log.collections().stream()
                 .filter(it -> log.assignsIds(it.object()))
                 .map(it -> new AssignedIds(log, it))
@@ -44,12 +48,12 @@ final class AssignedIds {
     }
 
     /// The writes that got the id of an earlier one, of which one is therefore lost.
-    static List<Anomaly> reused(ClientHistory log) {
+    static List<Anomaly> reusedIds(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
-        for (var ids : in(log)) {
+        for (var ids : forEachSet(log)) {
             var owners = new HashMap<String, Call>(); // looked up, never iterated
             for (var write :
-                    ids.set.answered(Operation.ADD).stream()
+                    ids.set.answeredCalls(Operation.ADD).stream()
                             .sorted(Comparator.comparingInt(Call::end))
                             .toList()) {
                 var earlier = owners.put(write.item(), write);
@@ -70,50 +74,51 @@ final class AssignedIds {
     }
 
     /// For each set, the first list with more items than its writes explain.
-    static List<Anomaly> surplus(ClientHistory log) {
-        return in(log).stream()
+    static List<Anomaly> surplusItems(ClientHistory log) {
+        return forEachSet(log).stream()
                 .flatMap(ids ->
-                        ids.set.answered(Operation.LIST).stream()
-                                .flatMap(read -> ids.surplus(read).stream())
+                        ids.set.answeredCalls(Operation.LIST).stream()
+                                .flatMap(read -> ids.surplusItems(read).stream())
                                 .limit(1))
                 .toList();
     }
 
     /// Why a duplicate cannot be ruled out, if it cannot.
-    static Optional<String> doubt(ClientHistory log) {
-        return in(log).stream()
+    static Optional<String> inconclusiveReason(ClientHistory log) {
+        return forEachSet(log).stream()
                 .flatMap(ids ->
-                        ids.set.answered(Operation.LIST).stream()
-                                .flatMap(read -> ids.doubt(read).stream()))
+                        ids.set.answeredCalls(Operation.LIST).stream()
+                                .flatMap(read -> ids.inconclusiveReason(read).stream()))
                 .findFirst();
     }
 
     /// The items of writes during the warm-up are usually among those that lists omit, so these
     /// writes are no convincing explanation.
-    private Optional<String> doubt(Call read) {
-        var unnamed = unnamed(read);
+    private Optional<String> inconclusiveReason(Call read) {
+        var unnamed = unacknowledgedIds(read);
         boolean isExplained =
                 unnamed.isEmpty()
-                        || resent.isEmpty()
+                        || resentWrites.isEmpty()
                                 && unnamed.size()
-                                        <= open(set.firstAcknowledged(Operation.ADD), read);
+                                        <= countOpenWrites(
+                                                set.firstAcknowledged(Operation.ADD), read);
         return isExplained
                 ? Optional.empty()
                 : Optional.of(
                         "%s may be duplicates%s, or belong to writes without a response; store and list the client's $id to tell"
                                 .formatted(
                                         describe(unnamed),
-                                        resent.isEmpty() ? "" : " from retries"));
+                                        resentWrites.isEmpty() ? "" : " from retries"));
     }
 
     /// The writes without a response that began after a trace index, and before the end of a read.
-    private long open(int after, Call read) {
-        return set.all(Operation.ADD).stream()
+    private long countOpenWrites(int after, Call read) {
+        return set.callsOf(Operation.ADD).stream()
                 .filter(it -> it.isOpen() && it.begin() > after && it.begin() < read.end())
                 .count();
     }
 
-    private List<String> unnamed(Call read) {
+    private List<String> unacknowledgedIds(Call read) {
         return read.items().stream().filter(it -> !acknowledged.contains(it)).toList();
     }
 
@@ -121,12 +126,12 @@ final class AssignedIds {
         return "%s that no response named (%s%s)"
                 .formatted(
                         Quantity.count(unnamed.size(), "stored id"),
-                        String.join(", ", unnamed.stream().limit(NAMED).toList()),
-                        unnamed.size() > NAMED ? ", …" : "");
+                        String.join(", ", unnamed.stream().limit(MAX_CITED).toList()),
+                        unnamed.size() > MAX_CITED ? ", …" : "");
     }
 
-    private Optional<Anomaly> surplus(Call read) {
-        var unnamed = unnamed(read);
+    private Optional<Anomaly> surplusItems(Call read) {
+        var unnamed = unacknowledgedIds(read);
         var seen = new HashSet<String>();
         var repeated = unnamed.stream().filter(it -> !seen.add(it)).findFirst();
         if (repeated.isPresent()) {
@@ -137,17 +142,17 @@ final class AssignedIds {
                             List.of(repeated.get()),
                             "the id '%s' is listed more than once".formatted(repeated.get())));
         }
-        long open = open(-1, read);
+        long open = countOpenWrites(-1, read);
         if (unnamed.size() <= open) {
             return Optional.empty();
         }
-        var retried = resent.stream().filter(it -> it.begin() < read.end()).toList();
-        long repetitions = retried.stream().mapToLong(it -> log.receivers(it).size() - 1).sum();
+        var retried = resentWrites.stream().filter(it -> it.begin() < read.end()).toList();
+        long repetitions = retried.stream().mapToLong(it -> history.receivers(it).size() - 1).sum();
         return Optional.of(
                 anomaly(
                         read,
-                        retried.stream().limit(NAMED).toList(),
-                        unnamed.stream().limit(NAMED).toList(),
+                        retried.stream().limit(MAX_CITED).toList(),
+                        unnamed.stream().limit(MAX_CITED).toList(),
                         "%s has duplicates: %s, but %s without a response%s"
                                 .formatted(
                                         set.object(),
@@ -175,7 +180,7 @@ final class AssignedIds {
                 Stream.concat(Stream.of(read), writes.stream()).map(Call::begin).toList(),
                 ids,
                 writes.stream()
-                        .flatMap(it -> log.receivers(it).stream())
+                        .flatMap(it -> history.receivers(it).stream())
                         .collect(Collectors.toSet()));
     }
 }

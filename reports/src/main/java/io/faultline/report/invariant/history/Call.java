@@ -32,19 +32,19 @@ record Call(
     static final String TRUE = "true";
     static final String FALSE = "false";
 
-    private static final int QUOTED = 60;
+    private static final int MAX_QUOTE_LENGTH = 60;
     private static final Pattern ADDRESS_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}_-]+");
 
-    Call returning(int entry, String response) {
+    Call withResponse(int entry, String response) {
         return new Call(client, id, operation, object, values, begin, entry, response);
     }
 
-    Call with(List<String> arguments) {
+    Call withArguments(List<String> arguments) {
         return new Call(client, id, operation, object, arguments, begin, end, result);
     }
 
     /// The same call as an operation on another object.
-    Call as(Operation kind, String other, String argument, String response) {
+    Call asOperation(Operation kind, String other, String argument, String response) {
         return new Call(client, id, kind, other, List.of(argument), begin, end, response);
     }
 
@@ -53,8 +53,8 @@ record Call(
         return client + " " + id.substring(0, id.indexOf('.') + 1);
     }
 
-    Call opened() {
-        return returning(NEVER, "");
+    Call withoutResponse() {
+        return withResponse(NEVER, "");
     }
 
     boolean isOpen() {
@@ -126,10 +126,11 @@ record Call(
     String describe() {
         var text = new StringBuilder(Kind.name(operation)).append(' ').append(object);
         if (!operation.isOfLocks()) {
-            values.forEach(value -> text.append(' ').append(abbreviate(value, QUOTED)));
+            values.forEach(value -> text.append(' ').append(abbreviate(value, MAX_QUOTE_LENGTH)));
         }
         if (observes() && !operation.isOfLocks()) {
-            text.append(" → ").append(result.isEmpty() ? "nothing" : abbreviate(result, QUOTED));
+            text.append(" → ")
+                    .append(result.isEmpty() ? "nothing" : abbreviate(result, MAX_QUOTE_LENGTH));
         }
         return "'%s' (%s, call %s%s)".formatted(text, client, id, isOpen() ? ", no response" : "");
     }

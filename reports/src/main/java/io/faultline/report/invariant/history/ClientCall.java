@@ -10,7 +10,7 @@ import java.util.Optional;
 /// result and status (answered, refused or no response). Used by reports and metrics.
 public final class ClientCall {
 
-    private static final int QUOTED = 60;
+    private static final int MAX_QUOTE_LENGTH = 60;
 
     /// How a call ended.
     public enum Status {
@@ -63,7 +63,7 @@ public final class ClientCall {
     }
 
     /// The value or item that it writes; empty if it only reads.
-    public Optional<String> written() {
+    public Optional<String> writtenValue() {
         return call.mutates() ? call.value() : Optional.empty();
     }
 
@@ -75,8 +75,8 @@ public final class ClientCall {
     /// Whether it asks for a change, whatever its result. A transaction does only if it appends.
     public boolean writes() {
         return call.is(Operation.TRANSACTION)
-                ? !Transaction.of(call.opened()).steps().isEmpty()
-                : call.opened().mutates();
+                ? !Transaction.of(call.withoutResponse()).steps().isEmpty()
+                : call.withoutResponse().mutates();
     }
 
     /// The server that a `list` asked.
@@ -109,11 +109,15 @@ public final class ClientCall {
     public String toString() {
         var text = new StringBuilder("call %s: %s %s".formatted(call.id(), operation(), object()));
         if (!call.operation().isOfLocks()) {
-            call.values().forEach(it -> text.append(' ').append(Call.abbreviate(it, QUOTED)));
+            call.values()
+                    .forEach(it -> text.append(' ').append(Call.abbreviate(it, MAX_QUOTE_LENGTH)));
             if (call.observes()) {
                 var result = call.result();
                 text.append(" → ")
-                        .append(result.isEmpty() ? "nothing" : Call.abbreviate(result, QUOTED));
+                        .append(
+                                result.isEmpty()
+                                        ? "nothing"
+                                        : Call.abbreviate(result, MAX_QUOTE_LENGTH));
             }
         }
         return text.toString();

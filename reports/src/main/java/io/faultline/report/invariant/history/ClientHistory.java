@@ -40,15 +40,15 @@ public final class ClientHistory {
     private record Key(String object, ObjectHistory.Type type) {}
 
     private final Trace trace;
-    private final int entries;
+    private final int entryCount;
     private final List<ObjectHistory> histories;
-    private final List<Call> refused;
+    private final List<Call> refusedCalls;
     private final List<ClientCall> calls;
-    private final List<UnparsedLine> unread = new ArrayList<>();
-    private final List<String> ignored = new ArrayList<>();
+    private final List<UnparsedLine> unparsedLines = new ArrayList<>();
+    private final List<String> ignoredHosts = new ArrayList<>();
 
     /// The trace index of each host's last crash; looked up, never iterated.
-    private final Map<String, Integer> crashes = new HashMap<>();
+    private final Map<String, Integer> lastCrashEntries = new HashMap<>();
 
     private final RecordedRequests requests;
 
@@ -56,7 +56,7 @@ public final class ClientHistory {
     private final Map<List<String>, List<RequestAttempt>> attempts;
 
     /// The objects whose items get their ids from the service; looked up, never iterated.
-    private final Set<String> assigning = new HashSet<>();
+    private final Set<String> objectsWithAssignedIds = new HashSet<>();
 
     private ClientHistory(Trace trace, Servers servers, RecordedRequests requests) {
         this.requests = requests;
@@ -64,24 +64,24 @@ public final class ClientHistory {
                 requests.attempts().stream()
                         .collect(Collectors.groupingBy(it -> List.of(it.client(), it.call())));
         this.trace = trace;
-        entries = trace.size();
+        entryCount = trace.size();
         var logs = read();
         var listeners = new HashSet<String>();
         trace.only(PortOpened.class).forEach(entry -> listeners.add(entry.actor()));
-        for (var server : servers.among(logs, listeners)) {
+        for (var server : servers.selectServers(logs, listeners)) {
             logs.remove(server);
-            if (server.reported().findAny().isPresent()) {
-                ignored.add(server.name());
+            if (server.asReported().findAny().isPresent()) {
+                ignoredHosts.add(server.name());
             }
         }
-        logs.forEach(log -> unread.addAll(log.unread()));
-        logs.forEach(log -> assigning.addAll(log.assigning()));
-        histories = histories(logs, trace, unread);
-        unread.sort(Comparator.comparingInt(UnparsedLine::entry));
-        refused = merge(logs, log -> log.calls(true));
+        logs.forEach(log -> unparsedLines.addAll(log.unparsed()));
+        logs.forEach(log -> objectsWithAssignedIds.addAll(log.objectsWithAssignedIds()));
+        histories = histories(logs, trace, unparsedLines);
+        unparsedLines.sort(Comparator.comparingInt(UnparsedLine::entry));
+        refusedCalls = merge(logs, log -> log.calls(true));
         calls =
                 logs.stream()
-                        .flatMap(ClientLog::reported)
+                        .flatMap(ClientLog::asReported)
                         .sorted(Comparator.comparingInt(ClientCall::begin))
                         .toList();
     }
@@ -108,11 +108,13 @@ public final class ClientHistory {
                         ProgramExited.class)) {
             switch (entry.what()) {
                 case NodeCrashed(var node) -> {
-                    clients.computeIfAbsent(node.name(), ClientLog::new).end(entry.index());
-                    crashes.put(node.name(), entry.index());
+                    clients.computeIfAbsent(node.name(), ClientLog::new)
+                            .onClientEnded(entry.index());
+                    lastCrashEntries.put(node.name(), entry.index());
                 }
                 case ProgramExited _ ->
-                        clients.computeIfAbsent(entry.actor(), ClientLog::new).end(entry.index());
+                        clients.computeIfAbsent(entry.actor(), ClientLog::new)
+                                .onClientEnded(entry.index());
                 default -> clients.computeIfAbsent(entry.actor(), ClientLog::new).read(entry);
             }
         }
@@ -120,8 +122,8 @@ public final class ClientHistory {
     }
 
     /// The number of trace entries that it was built from.
-    public int entries() {
-        return entries;
+    public int entryCount() {
+        return entryCount;
     }
 
     /// All calls as their clients reported them, in order of invocation.
@@ -131,7 +133,7 @@ public final class ClientHistory {
 
     /// The servers that printed well-formed calls, which it does not contain.
     public List<String> ignoredServers() {
-        return List.copyOf(ignored);
+        return List.copyOf(ignoredHosts);
     }
 
     /// The requests behind the calls of declared clients.
@@ -164,7 +166,7 @@ public final class ClientHistory {
 
     /// Whether the service assigns the ids of the items of an object.
     boolean assignsIds(String object) {
-        return assigning.contains(object);
+        return objectsWithAssignedIds.contains(object);
     }
 
     SimTime time(int entry) {
@@ -172,8 +174,8 @@ public final class ClientHistory {
     }
 
     /// The calls that certainly had no effect, which no object's history contains.
-    List<Call> refused() {
-        return refused;
+    List<Call> refusedCalls() {
+        return refusedCalls;
     }
 
     /// One for each object, in order of first use.
@@ -199,7 +201,7 @@ public final class ClientHistory {
         objects.forEach((key, calls) -> {
             var responses = new Responses(calls, trace);
             var understood = responses.calls();
-            unread.addAll(responses.unread());
+            unread.addAll(responses.unparsedLines());
             var history =
                     ObjectHistory.of(
                             key.type() == ObjectHistory.Type.LOCK
@@ -208,8 +210,8 @@ public final class ClientHistory {
                             calls.getFirst());
             // From a call that was not understood on, the state of its object is unknown.
             histories.add(
-                    history.before(
-                            Stream.concat(malformed.stream(), responses.unread().stream())
+                    history.truncatedBefore(
+                            Stream.concat(malformed.stream(), responses.unparsedLines().stream())
                                     .filter(line -> line.mayChange(key.object()))
                                     .mapToInt(UnparsedLine::entry)
                                     .min()
@@ -243,7 +245,7 @@ public final class ClientHistory {
     /// The calls that ask for all items of a collection or of a copy of it, in order of invocation.
     List<Call> listings(ObjectHistory collection) {
         return Stream.concat(
-                        collection.all(Operation.LIST).stream(),
+                        collection.callsOf(Operation.LIST).stream(),
                         histories(ObjectHistory.Type.COPY).stream()
                                 .filter(copy -> copy.object().equals(collection.object()))
                                 .flatMap(copy -> copy.calls().stream()))
@@ -252,17 +254,17 @@ public final class ClientHistory {
     }
 
     /// Why the histories are incomplete, if they are.
-    Optional<String> gap() {
-        if (unread.isEmpty()) {
+    Optional<String> incompletenessReason() {
+        if (unparsedLines.isEmpty()) {
             return silentServer();
         }
 
         return Optional.of(
-                unread.getFirst().describe()
-                        + (unread.size() == 1
+                unparsedLines.getFirst().describe()
+                        + (unparsedLines.size() == 1
                                 ? ""
                                 : " (the first of "
-                                        + Quantity.count(unread.size(), "such line")
+                                        + Quantity.count(unparsedLines.size(), "such line")
                                         + ")"));
     }
 
@@ -270,7 +272,7 @@ public final class ClientHistory {
     /// or since it last crashed.
     private Optional<String> silentServer() {
         var refusedLists =
-                refused.stream()
+                refusedCalls.stream()
                         .filter(call -> call.is(Operation.LIST))
                         .collect(Collectors.groupingBy(Call::object));
         for (var history : histories) {
@@ -285,7 +287,7 @@ public final class ClientHistory {
                                             call.values().getFirst(), _ -> new ArrayList<>())
                                     .add(call));
             for (var server : servers.entrySet()) {
-                var silence = silence(server.getKey(), server.getValue(), written);
+                var silence = describeSilence(server.getKey(), server.getValue(), written);
                 if (silence.isPresent()) {
                     return silence;
                 }
@@ -294,8 +296,8 @@ public final class ClientHistory {
         return Optional.empty();
     }
 
-    private Optional<String> silence(String server, List<Call> lists, int written) {
-        int crashed = crashes.getOrDefault(server.split(":", 2)[0], -1);
+    private Optional<String> describeSilence(String server, List<Call> lists, int written) {
+        int crashed = lastCrashEntries.getOrDefault(server.split(":", 2)[0], -1);
         int since = Math.max(written, crashed);
         var asked = lists.stream().filter(call -> call.end() > since).toList();
         if (asked.isEmpty() || !asked.stream().allMatch(Call::isOpen)) {

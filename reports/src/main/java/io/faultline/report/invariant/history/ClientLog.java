@@ -71,17 +71,18 @@ final class ClientLog {
 
     private final String name;
     private final List<Attempt> attempts = new ArrayList<>();
-    private final List<Suspect> suspects = new ArrayList<>();
+    private final List<Suspect> suspectLines = new ArrayList<>();
     private final List<Call> releases = new ArrayList<>();
-    private final Map<String, Waiting> waiting = new HashMap<>(); // order does not matter
+    private final Map<String, Waiting> pendingById = new HashMap<>(); // order does not matter
     private final Set<String> styles = new HashSet<>(); // looked up, never iterated
-    private final Set<String> assigning = new HashSet<>(); // looked up, never iterated
-    private int starts = 1;
+    private final Set<String> objectsWithAssignedIds = new HashSet<>(); // looked up, never iterated
+    private int startCount = 1;
     private boolean hasOnlyPrefixedLines = true;
 
     // The trace indices at which the client stopped waiting for all calls, or for those with an id.
-    private final NavigableSet<Integer> exits = new TreeSet<>();
-    private final Map<String, NavigableSet<Integer>> failures = new HashMap<>(); // never iterated
+    private final NavigableSet<Integer> exitEntries = new TreeSet<>();
+    private final Map<String, NavigableSet<Integer>> failureEntriesById =
+            new HashMap<>(); // never iterated
 
     ClientLog(String name) {
         this.name = name;
@@ -116,13 +117,13 @@ final class ClientLog {
     private void read(Trace.Entry entry, CallLine line) {
         hasOnlyPrefixedLines &= !line.style().isEmpty();
         if (line.content() instanceof NoAnswer || line.content() instanceof Refusal) {
-            failures.computeIfAbsent(line.id(), _ -> new TreeSet<>()).add(entry.index());
+            failureEntriesById.computeIfAbsent(line.id(), _ -> new TreeSet<>()).add(entry.index());
         }
         switch (line.content()) {
-            case Invocation invocation -> invoke(entry, line.id(), invocation);
-            case Response _, Assignment _, Refusal _ -> respond(entry, line);
+            case Invocation invocation -> recordInvocation(entry, line.id(), invocation);
+            case Response _, Assignment _, Refusal _ -> recordResponse(entry, line);
             case NoAnswer _ -> {
-                var open = waiting.get(line.id());
+                var open = pendingById.get(line.id());
                 if (open != null) {
                     open.isAbandoned = open.unanswered == 1;
                     open.unanswered = Math.max(1, open.unanswered - 1);
@@ -134,18 +135,18 @@ final class ClientLog {
     }
 
     /// The client has ended. It releases its locks, and may count its calls from 1 again.
-    void end(int entry) {
-        waiting.values().forEach(open -> open.isAbandoned = true);
+    void onClientEnded(int entry) {
+        pendingById.values().forEach(open -> open.isAbandoned = true);
         releases.add(new Call(name, "", Operation.RELEASE, "", holder(), entry, Call.NEVER, ""));
-        exits.add(entry);
-        starts++;
+        exitEntries.add(entry);
+        startCount++;
     }
 
     private List<String> holder() {
-        return List.of(name + "#" + starts);
+        return List.of(name + "#" + startCount);
     }
 
-    private void invoke(Trace.Entry entry, String id, Invocation invocation) {
+    private void recordInvocation(Trace.Entry entry, String id, Invocation invocation) {
         var operation = invocation.operation();
         var values = operation.isOfLocks() ? holder() : invocation.values();
         var attempt = new Attempt();
@@ -160,10 +161,10 @@ final class ClientLog {
                         Call.NEVER,
                         "");
         attempts.add(attempt);
-        var open = waiting.get(id);
+        var open = pendingById.get(id);
         if (open == null || open.isAbandoned || open.latest == null) {
             open = new Waiting();
-            waiting.put(id, open);
+            pendingById.put(id, open);
         } else if (entry.what() instanceof Printed && open.latest.call.isOpen()) {
             // The same call again is a retry. An actor has no way to say that it has given up.
             var earlier = open.latest.call;
@@ -178,14 +179,14 @@ final class ClientLog {
         return new Invocation(call.operation(), call.object(), call.values());
     }
 
-    private void respond(Trace.Entry entry, CallLine line) {
-        var open = waiting.get(line.id());
+    private void recordResponse(Trace.Entry entry, CallLine line) {
+        var open = pendingById.get(line.id());
         if (open == null) {
             suspect(entry, line, NO_INVOCATION, "").isCertain = line.style().isEmpty();
             return;
         }
         if (--open.unanswered == 0) {
-            waiting.remove(line.id());
+            pendingById.remove(line.id());
         }
         var attempt = open.latest;
         if (attempt == null) {
@@ -195,16 +196,17 @@ final class ClientLog {
         styles.add(line.style());
         if (open.isAmbiguous || attempt.isRefused || !attempt.call.isOpen()) {
             // Whichever call was answered, it is safe to leave them all open.
-            attempt.call = attempt.call.opened();
+            attempt.call = attempt.call.withoutResponse();
             attempt.isRefused = false;
             open.isAmbiguous = true;
             suspect(entry, line, AMBIGUOUS, "").isCertain = true;
         } else if (line.content() instanceof Response(var result)) {
-            attempt.call = attempt.call.returning(entry.index(), result);
+            attempt.call = attempt.call.withResponse(entry.index(), result);
         } else if (line.content() instanceof Assignment(var id)) {
             if (attempt.call.is(Operation.ADD)) {
-                attempt.call = attempt.call.with(List.of(id)).returning(entry.index(), "");
-                assigning.add(attempt.call.object());
+                attempt.call =
+                        attempt.call.withArguments(List.of(id)).withResponse(entry.index(), "");
+                objectsWithAssignedIds.add(attempt.call.object());
             } else {
                 suspect(entry, line, NO_RESPONSE, "").isCertain = true;
             }
@@ -214,7 +216,7 @@ final class ClientLog {
     }
 
     private void readUnknown(Trace.Entry entry, CallLine line, Unknown unknown) {
-        var open = waiting.get(line.id());
+        var open = pendingById.get(line.id());
         boolean isOpen = open != null && !open.isAbandoned && open.latest != null;
         if (unknown.isInvocation()) {
             var suspect = suspect(entry, line, NO_CALL, unknown.text());
@@ -222,27 +224,28 @@ final class ClientLog {
                 var malformed = new Waiting();
                 malformed.malformed = suspect;
                 malformed.unanswered = 1;
-                waiting.put(line.id(), malformed);
+                pendingById.put(line.id(), malformed);
             }
         } else if (isOpen) {
             suspect(entry, line, NO_RESPONSE, "").isCertain = line.style().isEmpty();
         } else if (!line.id().isEmpty() && open == null) {
             // It counts only if a response follows, as after 'call 1 put x 3'.
             var malformed = new Waiting();
-            malformed.malformed = new Suspect(unread(entry, NO_CALL, unknown.text()), null, false);
+            malformed.malformed =
+                    new Suspect(unparsed(entry, NO_CALL, unknown.text()), null, false);
             malformed.unanswered = 1;
-            suspects.add(malformed.malformed);
-            waiting.put(line.id(), malformed);
+            suspectLines.add(malformed.malformed);
+            pendingById.put(line.id(), malformed);
         }
     }
 
     private Suspect suspect(Trace.Entry entry, CallLine line, String problem, String invocation) {
-        var suspect = new Suspect(unread(entry, problem, invocation), line.style(), false);
-        suspects.add(suspect);
+        var suspect = new Suspect(unparsed(entry, problem, invocation), line.style(), false);
+        suspectLines.add(suspect);
         return suspect;
     }
 
-    private UnparsedLine unread(Trace.Entry entry, String problem, String invocation) {
+    private UnparsedLine unparsed(Trace.Entry entry, String problem, String invocation) {
         return new UnparsedLine(entry.index(), name, entry.what().toString(), problem, invocation);
     }
 
@@ -252,11 +255,11 @@ final class ClientLog {
     }
 
     /// All calls, each with the point at which the client stopped waiting for it.
-    Stream<ClientCall> reported() {
-        return attempts.stream().map(this::reported);
+    Stream<ClientCall> asReported() {
+        return attempts.stream().map(this::asReported);
     }
 
-    private ClientCall reported(Attempt attempt) {
+    private ClientCall asReported(Attempt attempt) {
         var call = attempt.call;
         if (!attempt.isRefused && !call.isOpen()) {
             return new ClientCall(call, ClientCall.Status.OK, Optional.of(call.end()));
@@ -264,14 +267,17 @@ final class ClientLog {
         return new ClientCall(
                 call,
                 attempt.isRefused ? ClientCall.Status.REFUSED : ClientCall.Status.NO_RESPONSE,
-                Stream.of(exits, failures.getOrDefault(call.id(), Collections.emptyNavigableSet()))
+                Stream.of(
+                                exitEntries,
+                                failureEntriesById.getOrDefault(
+                                        call.id(), Collections.emptyNavigableSet()))
                         .flatMap(entries -> Stream.ofNullable(entries.higher(call.begin())))
                         .min(Comparator.naturalOrder()));
     }
 
     /// The objects whose items have got their ids from the service.
-    Set<String> assigning() {
-        return assigning;
+    Set<String> objectsWithAssignedIds() {
+        return objectsWithAssignedIds;
     }
 
     /// One open release, of no lock in particular, for each time that the client ended.
@@ -280,8 +286,8 @@ final class ClientLog {
     }
 
     /// The malformed lines that were answered, or that look like this client's other call lines.
-    List<UnparsedLine> unread() {
-        return suspects.stream()
+    List<UnparsedLine> unparsed() {
+        return suspectLines.stream()
                 .filter(it -> it.isCertain || styles.contains(it.style))
                 .map(it -> it.line)
                 .toList();

@@ -27,19 +27,19 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     private static final String ANY_ITEM = "";
 
     private final boolean isQueue;
-    private final Map<String, Integer> base = new LinkedHashMap<>();
+    private final Map<String, Integer> baseCounts = new LinkedHashMap<>();
     // The state that each snapshot in progress reports. Order does not matter.
     private final Map<Call, Map<String, Integer>> snapshots = new IdentityHashMap<>();
     // How many copies of each item are left for open takes, at most. Looked up, never iterated.
-    private final Map<String, Integer> untaken = new HashMap<>();
+    private final Map<String, Integer> untakenCounts = new HashMap<>();
 
     CollectionModel(List<Call> calls, boolean isQueue) {
         this.isQueue = isQueue;
         for (var call : calls) {
             if (call.is(Operation.ADD) && call.mutates()) {
-                untaken.merge(call.item(), 1, Integer::sum);
+                untakenCounts.merge(call.item(), 1, Integer::sum);
             } else if (!call.isOpen() && isUnconditional(call)) {
-                untaken.merge(call.item(), -1, Integer::sum);
+                untakenCounts.merge(call.item(), -1, Integer::sum);
             }
         }
     }
@@ -50,7 +50,7 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     }
 
     @Override
-    public Map<String, Integer> initial() {
+    public Map<String, Integer> initialState() {
         return Map.of();
     }
 
@@ -60,38 +60,38 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     }
 
     @Override
-    public void begin(Call call) {
+    public void onInvocation(Call call) {
         if (call.isSnapshot()) {
             var listed = new HashMap<String, Integer>(); // order does not matter
             call.items().forEach(item -> listed.merge(item, 1, (a, b) -> isQueue ? a + b : 1));
-            base.forEach((item, count) -> change(listed, item, -count));
+            baseCounts.forEach((item, count) -> adjustCount(listed, item, -count));
             snapshots.put(call, new TreeMap<>(listed));
         }
     }
 
     @Override
-    public UnaryOperator<Map<String, Integer>> end(Call call, Map<String, Integer> sample) {
+    public UnaryOperator<Map<String, Integer>> onResponse(Call call, Map<String, Integer> sample) {
         snapshots.remove(call);
         if (sample.isEmpty()) {
             return UnaryOperator.identity();
         }
         sample.forEach((item, count) -> {
-            change(base, item, count);
-            snapshots.values().forEach(snapshot -> change(snapshot, item, -count));
+            adjustCount(baseCounts, item, count);
+            snapshots.values().forEach(snapshot -> adjustCount(snapshot, item, -count));
         });
         return state -> {
             var rebased = new TreeMap<>(state);
-            sample.forEach((item, count) -> change(rebased, item, -count));
+            sample.forEach((item, count) -> adjustCount(rebased, item, -count));
             return rebased;
         };
     }
 
-    private static void change(Map<String, Integer> counts, String item, int by) {
+    private static void adjustCount(Map<String, Integer> counts, String item, int by) {
         counts.merge(item, by, (a, b) -> a + b == 0 ? null : a + b);
     }
 
     private int count(Map<String, Integer> state, String item) {
-        return base.getOrDefault(item, 0) + state.getOrDefault(item, 0);
+        return baseCounts.getOrDefault(item, 0) + state.getOrDefault(item, 0);
     }
 
     @Override
@@ -100,11 +100,11 @@ final class CollectionModel implements Model<Map<String, Integer>> {
             return state.equals(snapshots.get(call));
         }
         int count = count(state, call.item());
-        return after(call, count) == count;
+        return countAfter(call, count) == count;
     }
 
     /// The count of a call's item after the call.
-    private int after(Call call, int count) {
+    private int countAfter(Call call, int count) {
         boolean isPresent = count > 0;
         if (call.is(Operation.TAKE)) {
             return isPresent ? count - 1 : IMPOSSIBLE;
@@ -123,22 +123,22 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     }
 
     @Override
-    public void steps(Position<Map<String, Integer>> position) {
+    public void offerSteps(Position<Map<String, Integer>> position) {
         var state = position.state();
         if (position.goal() != null) {
             var snapshot = snapshots.get(position.goal().call());
             var item = firstDifference(state, snapshot);
-            stepsOn(position, item, count(snapshot, item) - count(state, item));
+            offerStepsFor(position, item, count(snapshot, item) - count(state, item));
             return;
         }
-        var due = position.due().call();
+        var due = position.returningCall().call();
         var item = due.item();
         int count = count(state, item);
         if (!due.isSnapshot()) {
-            stepsOn(position, item, due.is(Operation.ADD) || count == 0 ? 1 : -1);
+            offerStepsFor(position, item, due.is(Operation.ADD) || count == 0 ? 1 : -1);
         }
         var pursued = new HashSet<Map<String, Integer>>(); // looked up, never iterated
-        for (var pending : position.owed()) {
+        for (var pending : position.owedCalls()) {
             var snapshot = snapshots.get(pending.call());
             if (snapshot == null || !pursued.add(snapshot)) {
                 continue;
@@ -146,7 +146,7 @@ final class CollectionModel implements Model<Map<String, Integer>> {
             if (due.isSnapshot() || count(snapshot, item) == count) {
                 position.pursue(pending);
             } else {
-                stepsOn(position, item, count(snapshot, item) - count);
+                offerStepsFor(position, item, count(snapshot, item) - count);
             }
         }
     }
@@ -166,20 +166,21 @@ final class CollectionModel implements Model<Map<String, Integer>> {
     /// Offers the steps that change the count of an item.
     ///
     /// @param direction its sign says which way the count has to go
-    private void stepsOn(Position<Map<String, Integer>> position, String item, int direction) {
-        var candidates = position.available(item);
-        if (untaken.getOrDefault(item, 0) > 0) {
-            candidates.addAll(position.available(ANY_ITEM));
+    private void offerStepsFor(
+            Position<Map<String, Integer>> position, String item, int direction) {
+        var candidates = position.availableCalls(item);
+        if (untakenCounts.getOrDefault(item, 0) > 0) {
+            candidates.addAll(position.availableCalls(ANY_ITEM));
         }
         boolean isOneWay = isQueue && !isCountObserved(position, item);
         int count = count(position.state(), item);
         for (var pending : candidates) {
-            int next = after(pending.call(), count);
+            int next = countAfter(pending.call(), count);
             if (next != IMPOSSIBLE
                     && next != count
                     && (!isOneWay || next > count == direction > 0)) {
                 var state = new TreeMap<>(position.state());
-                change(state, item, next - count);
+                adjustCount(state, item, next - count);
                 position.step(pending, state);
             }
         }
@@ -187,8 +188,8 @@ final class CollectionModel implements Model<Map<String, Integer>> {
 
     /// Whether a call in progress may need the count of an item to take a detour.
     private static boolean isCountObserved(Position<?> position, String item) {
-        var calls = position.owed();
-        calls.add(position.due());
+        var calls = position.owedCalls();
+        calls.add(position.returningCall());
         return calls.stream()
                 .map(Pending::call)
                 .anyMatch(call -> call.item().equals(item) && !isUnconditional(call));

@@ -34,11 +34,11 @@ record Configuration<S>(S state, Bits owed, Bits spent, Bits spentOpen, Pending 
         return new Configuration<>(next, owed, spent, spentOpen, goal);
     }
 
-    Configuration<S> owing(Pending call) {
+    Configuration<S> withOwed(Pending call) {
         return new Configuration<>(state, owed.with(call.bit()), spent, spentOpen, goal);
     }
 
-    Configuration<S> pursuing(Pending call) {
+    Configuration<S> withGoal(Pending call) {
         return new Configuration<>(state, owed, spent, spentOpen, call);
     }
 

@@ -14,27 +14,28 @@ import java.util.stream.Stream;
 /// total is that of a read before the first transfer.
 final class ConservedTotal {
 
-    private static final int SUSPECTS = 4;
+    private static final int MAX_CITED_TRANSFERS = 4;
 
     /// Adding numbers with larger exponents could exhaust the memory.
-    private static final int LARGEST_SCALE = 100;
+    private static final int MAX_SCALE = 100;
 
     private final List<Anomaly> anomalies = new ArrayList<>();
-    private final List<String> gaps = new ArrayList<>();
-    private final List<String> held = new ArrayList<>();
+    private final List<String> inconclusiveReasons = new ArrayList<>();
+    private final List<String> successMessages = new ArrayList<>();
 
     private ConservedTotal() {}
 
     static HistoryCheckResult check(ClientHistory log) {
         var check = new ConservedTotal();
-        log.histories(ObjectHistory.Type.BANK).forEach(check::bank);
-        if (check.held.isEmpty()) {
-            check.gaps.add("no client reported a 'transfer', so nothing was checked");
+        log.histories(ObjectHistory.Type.BANK).forEach(check::checkBank);
+        if (check.successMessages.isEmpty()) {
+            check.inconclusiveReasons.add(
+                    "no client reported a 'transfer', so nothing was checked");
         }
         return HistoryCheckResult.of(
                 check.anomalies,
-                log.gap().or(() -> check.gaps.stream().findFirst()),
-                String.join("; ", check.held));
+                log.incompletenessReason().or(() -> check.inconclusiveReasons.stream().findFirst()),
+                String.join("; ", check.successMessages));
     }
 
     /// The sum of numbers that are separated by spaces; empty if there is anything else.
@@ -45,7 +46,7 @@ final class ConservedTotal {
                             .filter(it -> !it.isEmpty())
                             .map(BigDecimal::new)
                             .toList();
-            return numbers.stream().anyMatch(it -> Math.abs(it.scale()) > LARGEST_SCALE)
+            return numbers.stream().anyMatch(it -> Math.abs(it.scale()) > MAX_SCALE)
                     ? Optional.empty()
                     : Optional.of(numbers.stream().reduce(BigDecimal.ZERO, BigDecimal::add));
         } catch (NumberFormatException _) {
@@ -57,13 +58,13 @@ final class ConservedTotal {
         return total(read.result()).orElseThrow();
     }
 
-    private void bank(ObjectHistory bank) {
-        var transfers = bank.all(Operation.TRANSFER);
+    private void checkBank(ObjectHistory bank) {
+        var transfers = bank.callsOf(Operation.TRANSFER);
         if (transfers.isEmpty()) {
             return;
         }
         var reads =
-                bank.answered(Operation.BALANCES).stream()
+                bank.answeredCalls(Operation.BALANCES).stream()
                         .sorted(Comparator.comparingInt(Call::end))
                         .toList();
         var initial =
@@ -71,7 +72,7 @@ final class ConservedTotal {
                         .filter(it -> it.end() < transfers.getFirst().begin())
                         .findFirst();
         if (initial.isEmpty()) {
-            gaps.add(
+            inconclusiveReasons.add(
                     "the balances of '%s' were not read before the first transfer, so their total is unknown"
                             .formatted(bank.object()));
             return;
@@ -87,16 +88,18 @@ final class ConservedTotal {
             correct = read;
         }
         if (later.stream().allMatch(it -> it.result().equals(first.result()))) {
-            gaps.add("no read of '%s' showed the effect of a transfer".formatted(bank.object()));
+            inconclusiveReasons.add(
+                    "no read of '%s' showed the effect of a transfer".formatted(bank.object()));
         }
-        held.add(
+        successMessages.add(
                 "the total of '%s' was %s in all %s (%s)"
                         .formatted(
                                 bank.object(),
                                 total(first).toPlainString(),
                                 Quantity.count(later.size() + 1, "read"),
                                 Quantity.count(
-                                        bank.answered(Operation.TRANSFER).size(), "transfer")));
+                                        bank.answeredCalls(Operation.TRANSFER).size(),
+                                        "transfer")));
     }
 
     /// Names the last correct read, and the latest transfers that may have taken effect since.
@@ -104,7 +107,7 @@ final class ConservedTotal {
         var suspects =
                 transfers.reversed().stream()
                         .filter(it -> it.begin() < read.end() && it.end() > correct.begin())
-                        .limit(SUSPECTS);
+                        .limit(MAX_CITED_TRANSFERS);
         return Anomaly.of(
                 read,
                 Stream.concat(Stream.of(correct), suspects).toList(),

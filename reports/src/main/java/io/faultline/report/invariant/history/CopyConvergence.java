@@ -20,41 +20,43 @@ import java.util.stream.Stream;
 /// reads is no violation.
 final class CopyConvergence {
 
-    private final ClientHistory log;
+    private final ClientHistory clientHistory;
     private final List<Anomaly> anomalies = new ArrayList<>();
-    private final List<String> gaps = new ArrayList<>();
-    private final List<String> agreed = new ArrayList<>();
+    private final List<String> inconclusiveReasons = new ArrayList<>();
+    private final List<String> successMessages = new ArrayList<>();
 
-    private CopyConvergence(ClientHistory log) {
-        this.log = log;
+    private CopyConvergence(ClientHistory clientHistory) {
+        this.clientHistory = clientHistory;
     }
 
     static HistoryCheckResult check(ClientHistory log) {
         var check = new CopyConvergence(log);
-        check.log.histories(ObjectHistory.Type.SET).forEach(check::set);
-        if (check.agreed.isEmpty()) {
-            check.gaps.add(
+        check.clientHistory.histories(ObjectHistory.Type.SET).forEach(check::checkSet);
+        if (check.successMessages.isEmpty()) {
+            check.inconclusiveReasons.add(
                     "no set was read in two places, so nothing was checked; a client needs a 'copy'"
                             + " or several hosts");
         }
         return HistoryCheckResult.of(
                 check.anomalies,
-                check.log.gap().or(() -> check.gaps.stream().findFirst()),
-                String.join("; ", check.agreed));
+                check.clientHistory
+                        .incompletenessReason()
+                        .or(() -> check.inconclusiveReasons.stream().findFirst()),
+                String.join("; ", check.successMessages));
     }
 
-    private void set(ObjectHistory history) {
+    private void checkSet(ObjectHistory history) {
         var places = finalReads(history);
         if (places.size() < 2) {
             return;
         }
         var writes = new HashMap<String, Call>(); // looked up, never iterated
-        Stream.concat(refused(history, Operation.ADD), history.all(Operation.ADD).stream())
+        Stream.concat(refusedCalls(history, Operation.ADD), history.callsOf(Operation.ADD).stream())
                 .forEach(add -> writes.put(add.item(), add));
-        history.all(Operation.REMOVE).forEach(remove -> writes.remove(remove.item()));
+        history.callsOf(Operation.REMOVE).forEach(remove -> writes.remove(remove.item()));
         places.forEach((place, reads) -> {
             if (reads.isEmpty()) {
-                gaps.add(
+                inconclusiveReasons.add(
                         "%s did not respond to a read of '%s' after the last write"
                                 .formatted(place, history.object()));
             }
@@ -65,25 +67,25 @@ final class CopyConvergence {
             var last = reads.getLast();
             answered.stream()
                     .filter(others -> !others.equals(reads))
-                    .flatMap(others -> before(last, others).stream())
+                    .flatMap(others -> latestReadBefore(last, others).stream())
                     .flatMap(other -> difference(last, other, writes, compared).stream())
                     .findFirst()
                     .ifPresent(anomalies::add);
         }
         if (compared.isEmpty()) {
-            gaps.add(
+            inconclusiveReasons.add(
                     "no read of '%s' returned an item that a client had written"
                             .formatted(history.object()));
         }
-        agreed.add(
+        successMessages.add(
                 "%s have the same %s"
                         .formatted(
                                 String.join(", ", places.keySet()),
                                 Quantity.count(compared.size(), "item")));
     }
 
-    private Stream<Call> refused(ObjectHistory history, Operation operation) {
-        return log.refused().stream()
+    private Stream<Call> refusedCalls(ObjectHistory history, Operation operation) {
+        return clientHistory.refusedCalls().stream()
                 .filter(it -> it.is(operation) && it.object().equals(history.object()));
     }
 
@@ -96,30 +98,30 @@ final class CopyConvergence {
                         .max()
                         .orElse(-1);
         return Stream.of(
-                        log.listings(history).stream(),
-                        refused(history, Operation.LIST),
-                        refused(history, Operation.SCAN))
+                        clientHistory.listings(history).stream(),
+                        refusedCalls(history, Operation.LIST),
+                        refusedCalls(history, Operation.SCAN))
                 .flatMap(calls -> calls)
                 .collect(
                         Collectors.groupingBy(
-                                CopyConvergence::place,
+                                CopyConvergence::readTarget,
                                 LinkedHashMap::new,
                                 Collectors.filtering(
                                         it -> !it.isOpen() && it.begin() > lastWrite,
                                         Collectors.toList())));
     }
 
-    private static String place(Call read) {
+    private static String readTarget(Call read) {
         return read.values().getFirst();
     }
 
     /// The latest of some reads that ended before a read began.
-    private Optional<Call> before(Call read, List<Call> others) {
+    private Optional<Call> latestReadBefore(Call read, List<Call> others) {
         var earlier = others.reversed().stream().filter(it -> it.end() < read.begin()).findFirst();
         if (earlier.isEmpty()) {
-            gaps.add(
+            inconclusiveReasons.add(
                     "%s was not read again after %s had responded, so the two were not compared"
-                            .formatted(place(read), place(others.getFirst())));
+                            .formatted(readTarget(read), readTarget(others.getFirst())));
         }
         return earlier;
     }
@@ -127,7 +129,7 @@ final class CopyConvergence {
     private Optional<Anomaly> difference(
             Call last, Call other, Map<String, Call> writes, Set<String> compared) {
         // The id that the service gave to a write without a response is unknown.
-        boolean areAllWritten = log.assignsIds(last.object());
+        boolean areAllWritten = clientHistory.assignsIds(last.object());
         var expected =
                 other.items().stream()
                         .filter(it -> areAllWritten || writes.containsKey(it))
@@ -147,9 +149,9 @@ final class CopyConvergence {
                                         .toList(),
                                 "%s is missing %s that %s has: '%s'%s"
                                         .formatted(
-                                                place(last),
+                                                readTarget(last),
                                                 Quantity.count(missing.size(), "item"),
-                                                place(other),
+                                                readTarget(other),
                                                 first,
                                                 missing.size() == 1 ? "" : ", …")));
     }

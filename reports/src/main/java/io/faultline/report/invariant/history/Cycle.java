@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 record Cycle(List<Dependency> edges) {
 
     /// The number of edges that a sentence spells out.
-    private static final int DESCRIBED = 12;
+    private static final int MAX_DESCRIBED_EDGES = 12;
 
     /// @param path begins at a transaction, and may lead through junctions
     static Cycle of(List<Dependency> path, int firstJunction) {
@@ -58,18 +58,18 @@ record Cycle(List<Dependency> edges) {
         var calls = members.stream().map(transactions::get).toList();
         var described =
                 edges.stream()
-                        .limit(DESCRIBED)
+                        .limit(MAX_DESCRIBED_EDGES)
                         .map(it ->
                                 it.describe(
                                         "T" + (members.indexOf(it.from()) + 1),
                                         "T" + (members.indexOf(it.to()) + 1)))
                         .collect(Collectors.joining(", "));
         var rest =
-                edges.size() > DESCRIBED
+                edges.size() > MAX_DESCRIBED_EDGES
                         ? ", and so on in a cycle of " + Quantity.count(calls.size(), "transaction")
                         : "";
         var names =
-                IntStream.range(0, Math.min(calls.size(), DESCRIBED + 1))
+                IntStream.range(0, Math.min(calls.size(), MAX_DESCRIBED_EDGES + 1))
                         .mapToObj(i -> "T" + (i + 1) + " is " + calls.get(i).describe())
                         .collect(Collectors.joining(", "));
         // Only a transaction with a response can have revealed the cycle.

@@ -17,28 +17,29 @@ import java.util.stream.Stream;
 /// server's last read, so a replica may lag until then.
 final class Delivery {
 
-    private final ClientHistory log;
+    private final ClientHistory clientHistory;
     private final List<ObjectHistory> collections;
 
-    private Delivery(ClientHistory log) {
-        this.log = log;
-        collections = new ArrayList<>(log.collections());
-        log.histories(ObjectHistory.Type.DATABASE)
-                .forEach(it -> collections.addAll(Transaction.lists(it)));
+    private Delivery(ClientHistory clientHistory) {
+        this.clientHistory = clientHistory;
+        collections = new ArrayList<>(clientHistory.collections());
+        clientHistory
+                .histories(ObjectHistory.Type.DATABASE)
+                .forEach(it -> collections.addAll(Transaction.listHistories(it)));
     }
 
     static HistoryCheckResult atLeastOnce(ClientHistory log) {
-        return new Delivery(log).losses("lost");
+        return new Delivery(log).checkLosses("lost");
     }
 
     static HistoryCheckResult atMostOnce(ClientHistory log) {
-        return new Delivery(log).duplicates();
+        return new Delivery(log).checkDuplicates();
     }
 
     static HistoryCheckResult exactlyOnce(ClientHistory log) {
         var delivery = new Delivery(log);
-        var losses = delivery.losses("lost or duplicated");
-        var duplicates = delivery.duplicates();
+        var losses = delivery.checkLosses("lost or duplicated");
+        var duplicates = delivery.checkDuplicates();
         var reported = losses.isConclusive() && !duplicates.isConclusive() ? duplicates : losses;
         return new HistoryCheckResult(
                 Stream.concat(losses.anomalies().stream(), duplicates.anomalies().stream())
@@ -47,22 +48,26 @@ final class Delivery {
                 reported.finding());
     }
 
-    private HistoryCheckResult losses(String excluded) {
-        var anomalies = new ArrayList<>(AssignedIds.reused(log));
+    private HistoryCheckResult checkLosses(String excluded) {
+        var anomalies = new ArrayList<>(AssignedIds.reusedIds(clientHistory));
         var written =
-                collections.stream().filter(it -> !it.answered(Operation.ADD).isEmpty()).toList();
+                collections.stream()
+                        .filter(it -> !it.answeredCalls(Operation.ADD).isEmpty())
+                        .toList();
         var unread = new ArrayList<ObjectHistory>();
         long checked = 0;
         long late = 0;
         for (var history : written) {
             var inventory = new ItemCounts(withLastReads(history));
-            inventory.losses().forEach(loss -> anomalies.add(Durability.anomaly(loss, log)));
+            inventory
+                    .losses()
+                    .forEach(loss -> anomalies.add(Durability.anomaly(loss, clientHistory)));
             var lastRead = inventory.reads().stream().mapToInt(Call::begin).max();
             if (lastRead.isEmpty()) {
                 unread.add(history);
                 continue;
             }
-            var adds = history.answered(Operation.ADD);
+            var adds = history.answeredCalls(Operation.ADD);
             long before = adds.stream().filter(it -> it.end() < lastRead.getAsInt()).count();
             checked += before;
             late += adds.size() - before;
@@ -70,13 +75,14 @@ final class Delivery {
         var coverage = new ReadCoverage(written, unread);
         return HistoryCheckResult.of(
                 anomalies,
-                log.gap()
+                clientHistory
+                        .incompletenessReason()
                         .or(() ->
                                 written.isEmpty()
                                         ? Optional.of(
                                                 "no 'add' or 'append' was acknowledged, so nothing"
                                                         + " was checked")
-                                        : coverage.gap()),
+                                        : coverage.inconclusiveReason()),
                 "no write was %s (%s%s%s)"
                         .formatted(
                                 excluded,
@@ -84,7 +90,7 @@ final class Delivery {
                                 late == 0
                                         ? ""
                                         : "; " + Quantity.count(late) + " more after the last read",
-                                coverage.note()));
+                                coverage.successSuffix()));
     }
 
     /// Of the reads of a set, keeps only the last answered list of each server.
@@ -93,7 +99,7 @@ final class Delivery {
             return history;
         }
         var last = new HashMap<List<String>, Call>(); // looked up, never iterated
-        history.answered(Operation.LIST).forEach(list -> last.put(list.values(), list));
+        history.answeredCalls(Operation.LIST).forEach(list -> last.put(list.values(), list));
         return new ObjectHistory(
                 history.object(),
                 history.type(),
@@ -105,22 +111,24 @@ final class Delivery {
                         .toList());
     }
 
-    private HistoryCheckResult duplicates() {
-        var anomalies = new ArrayList<>(AssignedIds.surplus(log));
+    private HistoryCheckResult checkDuplicates() {
+        var anomalies = new ArrayList<>(AssignedIds.surplusItems(clientHistory));
         long reads = 0;
         for (var history : collections) {
             var reported = new HashSet<String>();
             new ItemCounts(history)
                     .duplicates().stream()
                             .filter(duplicate -> reported.add(duplicate.item()))
-                            .forEach(
-                                    duplicate -> anomalies.add(Durability.anomaly(duplicate, log)));
+                            .forEach(duplicate ->
+                                    anomalies.add(Durability.anomaly(duplicate, clientHistory)));
             var written =
-                    history.all(Operation.ADD).stream().map(Call::item).collect(Collectors.toSet());
+                    history.callsOf(Operation.ADD).stream()
+                            .map(Call::item)
+                            .collect(Collectors.toSet());
             var answers =
                     Stream.concat(
-                                    history.answered(Operation.LIST).stream(),
-                                    history.answered(Operation.TAKE).stream())
+                                    history.answeredCalls(Operation.LIST).stream(),
+                                    history.answeredCalls(Operation.TAKE).stream())
                             .toList();
             reads +=
                     answers.stream()
@@ -132,12 +140,15 @@ final class Delivery {
         return HistoryCheckResult.of(
                 anomalies,
                 reads == 0
-                        ? log.gap()
+                        ? clientHistory
+                                .incompletenessReason()
                                 .or(() ->
                                         Optional.of(
                                                 "no read returned an item that a client had"
                                                         + " written, so nothing was checked"))
-                        : log.gap().or(() -> AssignedIds.doubt(log)),
+                        : clientHistory
+                                .incompletenessReason()
+                                .or(() -> AssignedIds.inconclusiveReason(clientHistory)),
                 "no write was duplicated (%s)".formatted(Quantity.count(reads, "read")));
     }
 
@@ -147,12 +158,13 @@ final class Delivery {
             for (var item : read.items()) {
                 if (item.startsWith(read.client() + "-k")
                         && !written.contains(item)
-                        && log.refused().stream().noneMatch(it -> it.values().contains(item))) {
+                        && clientHistory.refusedCalls().stream()
+                                .noneMatch(it -> it.values().contains(item))) {
                     return Optional.of(
                             new Anomaly(
                                     read.end(),
                                     "%s has '%s', which no client wrote to it"
-                                            .formatted(Durability.place(read), item),
+                                            .formatted(Durability.readTarget(read), item),
                                     List.of(read.begin()),
                                     List.of(item),
                                     read.servers().collect(Collectors.toSet())));
@@ -164,7 +176,7 @@ final class Delivery {
 
     private List<Anomaly> refusedButStored(String object, Set<String> written, List<Call> reads) {
         var refused = new HashMap<String, Call>(); // looked up, never iterated
-        log.refused().stream()
+        clientHistory.refusedCalls().stream()
                 .filter(it -> it.is(Operation.ADD) || it.is(Operation.APPEND))
                 .filter(it -> it.object().equals(object) && !written.contains(it.item()))
                 .forEach(it -> refused.put(it.item(), it));
@@ -178,7 +190,7 @@ final class Delivery {
                                     read,
                                     List.of(write),
                                     "%s has '%s', although its write was refused"
-                                            .formatted(Durability.place(read), item)));
+                                            .formatted(Durability.readTarget(read), item)));
                 }
             }
         }

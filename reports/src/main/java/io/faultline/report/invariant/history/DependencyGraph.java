@@ -15,32 +15,32 @@ import java.util.function.Predicate;
 
 /// Finds the cycles that an isolation level forbids among the dependencies of transactions.
 ///
-/// @param nodes the number of transactions and junctions
-/// @param unread by transaction and list, the first committed append that no read shows
+/// @param nodeCount the number of transactions and junctions
+/// @param unreadAppends by transaction and list, the first committed append that no read shows
 record DependencyGraph(
         List<Call> transactions,
-        int nodes,
+        int nodeCount,
         List<Dependency> dependencies,
-        SequencedMap<Integer, Map<String, String>> unread) {
+        SequencedMap<Integer, Map<String, String>> unreadAppends) {
 
     /// The number of steps after which no further order of unread appends is derived.
-    private static final int STEPS = 2_000_000;
+    private static final int MAX_STEPS = 2_000_000;
 
     int size() {
         return dependencies.size();
     }
 
     /// Whether any transaction read what another had written.
-    boolean hasRead() {
+    boolean hasReadDependency() {
         return dependencies.stream().anyMatch(it -> it.is(Relation.WR));
     }
 
     /// A cycle that a level forbids, preferably of a kind that a weaker level forbids.
-    Optional<Anomaly> cycle(IsolationLevel level) {
-        var cyclic = with(labels(graph(_ -> true).arcsOnCycles()));
+    Optional<Anomaly> forbiddenCycle(IsolationLevel level) {
+        var cyclic = withDependencies(labels(graph(_ -> true).arcsOnCycles()));
         var cycle =
                 switch (level) {
-                    case READ_COMMITTED -> cyclic.flowCycle();
+                    case READ_COMMITTED -> cyclic.informationFlowCycle();
                     case SNAPSHOT_ISOLATION -> cyclic.snapshotCycle().or(cyclic::interference);
                     case SERIALIZABLE -> cyclic.anyCycle();
                     case STRICT_SERIALIZABLE ->
@@ -49,8 +49,8 @@ record DependencyGraph(
         return cycle.map(path -> Cycle.of(path, transactions.size()).anomaly(transactions));
     }
 
-    private DependencyGraph with(List<Dependency> others) {
-        return new DependencyGraph(transactions, nodes, others, unread);
+    private DependencyGraph withDependencies(List<Dependency> others) {
+        return new DependencyGraph(transactions, nodeCount, others, unreadAppends);
     }
 
     private static List<Dependency> labels(List<Arc<Dependency>> arcs) {
@@ -66,7 +66,7 @@ record DependencyGraph(
     }
 
     private Digraph<Dependency> graph(Predicate<Dependency> included) {
-        return new Digraph<>(nodes, transactions.size(), arcs(dependencies, included));
+        return new Digraph<>(nodeCount, transactions.size(), arcs(dependencies, included));
     }
 
     private boolean leavesJunction(Dependency dependency) {
@@ -74,7 +74,7 @@ record DependencyGraph(
     }
 
     /// G0 or G1c.
-    private Optional<List<Dependency>> flowCycle() {
+    private Optional<List<Dependency>> informationFlowCycle() {
         return graph(it -> it.is(Relation.WW))
                 .cycle()
                 .or(() -> graph(it -> !it.is(Relation.RW)).cycle());
@@ -82,7 +82,7 @@ record DependencyGraph(
 
     /// Any cycle without adjacent rw edges, preferably one with at most one rw edge.
     private Optional<List<Dependency>> snapshotCycle() {
-        return flowCycle()
+        return informationFlowCycle()
                 .or(() -> {
                     var forbidden = withoutAdjacentAntiDependencies();
                     var onCycles = forbidden.arcsOnCycles();
@@ -110,7 +110,7 @@ record DependencyGraph(
                 arcs.add(new Arc<>(2 * it.from() + 1, 2 * it.to(), it));
             }
         }
-        return new Digraph<>(2 * nodes, 2 * transactions.size(), arcs);
+        return new Digraph<>(2 * nodeCount, 2 * transactions.size(), arcs);
     }
 
     /// Under snapshot isolation, two transactions that append to the same list do not overlap. If
@@ -121,21 +121,21 @@ record DependencyGraph(
         var ordered = new HashSet<List<Integer>>(); // looked up, never iterated
         long steps = 0;
         int size = 0;
-        while (known.size() > size && !unread.isEmpty()) {
+        while (known.size() > size && !unreadAppends.isEmpty()) {
             size = known.size();
-            var graph = with(known).withoutAdjacentAntiDependencies();
+            var graph = withDependencies(known).withoutAdjacentAntiDependencies();
             var cycle = graph.cycle();
             if (cycle.isPresent()) {
                 return cycle;
             }
-            for (int writer : unread.keySet()) {
-                if (steps + graph.steps() < STEPS) {
+            for (int writer : unreadAppends.keySet()) {
+                if (steps + graph.steps() < MAX_STEPS) {
                     for (int node : graph.reachableFrom(2 * writer)) {
                         impliedOrder(writer, node / 2, ordered).ifPresent(known::add);
                     }
                 }
             }
-            steps += graph.steps() + nodes + size;
+            steps += graph.steps() + nodeCount + size;
         }
         return Optional.empty();
     }
@@ -143,9 +143,9 @@ record DependencyGraph(
     /// @param ordered the pairs that have an implied order, to which this one is added
     private Optional<Dependency> impliedOrder(int first, int second, Set<List<Integer>> ordered) {
         if (first != second) {
-            for (var append : unread.getOrDefault(second, Map.of()).entrySet()) {
+            for (var append : unreadAppends.getOrDefault(second, Map.of()).entrySet()) {
                 var key = append.getKey();
-                if (unread.get(first).containsKey(key)
+                if (unreadAppends.get(first).containsKey(key)
                         && ordered.add(List.of(Math.min(first, second), Math.max(first, second)))) {
                     return Optional.of(
                             new Dependency(
@@ -170,16 +170,16 @@ record DependencyGraph(
             var call = transactions.get(i);
             int earlier = -1 - Arrays.binarySearch(responses, call.begin());
             if (earlier > 0) {
-                all.add(realTime(nodes + earlier - 1, i));
+                all.add(realTime(nodeCount + earlier - 1, i));
             }
             if (!call.isOpen()) {
-                all.add(realTime(i, nodes + Arrays.binarySearch(responses, call.end())));
+                all.add(realTime(i, nodeCount + Arrays.binarySearch(responses, call.end())));
             }
         }
         for (int i = 1; i < responses.length; i++) {
-            all.add(realTime(nodes + i - 1, nodes + i));
+            all.add(realTime(nodeCount + i - 1, nodeCount + i));
         }
-        return new DependencyGraph(transactions, nodes + responses.length, all, unread);
+        return new DependencyGraph(transactions, nodeCount + responses.length, all, unreadAppends);
     }
 
     private static Dependency realTime(int from, int to) {

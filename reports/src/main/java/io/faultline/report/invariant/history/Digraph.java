@@ -18,10 +18,10 @@ import java.util.function.ToIntFunction;
 final class Digraph<L> {
 
     /// The number of cycles among which the shortest is chosen.
-    private static final int CANDIDATES = 50;
+    private static final int MAX_CANDIDATE_CYCLES = 50;
 
     /// No search for a further candidate begins after this many steps.
-    private static final int STEPS = 2_000_000;
+    private static final int MAX_STEPS = 2_000_000;
 
     private static final int NONE = -1;
 
@@ -30,7 +30,7 @@ final class Digraph<L> {
     /// The arcs at each node, as linked lists of their positions.
     private record Adjacency(int[] first, int[] next) {}
 
-    private final int nodes;
+    private final int nodeCount;
     private final int firstJunction;
     private final List<Arc<L>> arcs;
     private final Adjacency outgoing;
@@ -40,16 +40,16 @@ final class Digraph<L> {
 
     private long steps;
 
-    Digraph(int nodes, int firstJunction, List<Arc<L>> arcs) {
-        this.nodes = nodes;
+    Digraph(int nodeCount, int firstJunction, List<Arc<L>> arcs) {
+        this.nodeCount = nodeCount;
         this.firstJunction = firstJunction;
         this.arcs = arcs;
         outgoing = adjacency(Arc::from);
-        reachedBy = new ArrayList<>(Collections.nCopies(nodes, null));
+        reachedBy = new ArrayList<>(Collections.nCopies(nodeCount, null));
     }
 
     private Adjacency adjacency(ToIntFunction<Arc<L>> end) {
-        var first = new int[nodes];
+        var first = new int[nodeCount];
         var next = new int[arcs.size()];
         Arrays.fill(first, NONE);
         for (int i = arcs.size() - 1; i >= 0; i--) {
@@ -69,10 +69,12 @@ final class Digraph<L> {
     /// does not leave a junction is always tried, and the others as long as steps remain.
     Optional<List<L>> cycleThrough(List<Arc<L>> closing) {
         var cycles = new ArrayList<List<Arc<L>>>();
-        long limit = steps + STEPS;
-        for (int i = 0; i < closing.size() && cycles.size() < CANDIDATES && steps < limit; i++) {
+        long limit = steps + MAX_STEPS;
+        for (int i = 0;
+                i < closing.size() && cycles.size() < MAX_CANDIDATE_CYCLES && steps < limit;
+                i++) {
             if (closing.get(i).from < firstJunction) {
-                close(closing.get(i)).ifPresent(cycles::add);
+                closeCycle(closing.get(i)).ifPresent(cycles::add);
             }
         }
         return cycles.stream()
@@ -87,9 +89,9 @@ final class Digraph<L> {
     /// The arcs within strongly connected components, by Kosaraju's algorithm.
     List<Arc<L>> arcsOnCycles() {
         var incoming = adjacency(Arc::to);
-        var component = new int[nodes];
+        var component = new int[nodeCount];
         Arrays.fill(component, NONE);
-        var pending = new int[nodes];
+        var pending = new int[nodeCount];
         for (int root : reversePostorder()) {
             int size = 0;
             if (component[root] == NONE) {
@@ -110,12 +112,12 @@ final class Digraph<L> {
     }
 
     private int[] reversePostorder() {
-        var order = new int[nodes];
-        int unfinished = nodes;
-        var isVisited = new boolean[nodes];
+        var order = new int[nodeCount];
+        int unfinished = nodeCount;
+        var isVisited = new boolean[nodeCount];
         var nextArc = outgoing.first.clone();
-        var path = new int[nodes];
-        for (int root = 0; root < nodes; root++) {
+        var path = new int[nodeCount];
+        for (int root = 0; root < nodeCount; root++) {
             int depth = 0;
             if (!isVisited[root]) {
                 isVisited[root] = true;
@@ -143,7 +145,7 @@ final class Digraph<L> {
     /// A node and all nodes to which a path leads from it, the nearest first.
     List<Integer> reachableFrom(int node) {
         var reached = search(new Arc<>(NONE, node, null));
-        forget(reached);
+        clearReached(reached);
         return reached;
     }
 
@@ -153,7 +155,7 @@ final class Digraph<L> {
     }
 
     /// An arc, followed by the shortest path back to its start.
-    private Optional<List<Arc<L>>> close(Arc<L> first) {
+    private Optional<List<Arc<L>>> closeCycle(Arc<L> first) {
         var reached = search(first);
         var cycle = new ArrayList<Arc<L>>();
         if (reachedBy.get(first.from) != null) {
@@ -163,7 +165,7 @@ final class Digraph<L> {
                 node = cycle.getLast().from;
             } while (node != first.from);
         }
-        forget(reached);
+        clearReached(reached);
         return cycle.isEmpty() ? Optional.empty() : Optional.of(cycle.reversed());
     }
 
@@ -193,7 +195,7 @@ final class Digraph<L> {
         return reached;
     }
 
-    private void forget(List<Integer> reached) {
+    private void clearReached(List<Integer> reached) {
         reached.forEach(node -> reachedBy.set(node, null));
     }
 }

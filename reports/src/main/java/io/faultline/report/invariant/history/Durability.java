@@ -18,8 +18,8 @@ public final class Durability {
 
     /// Checks all sets and queues of a run.
     public static HistoryCheckResult check(ClientHistory log) {
-        var anomalies = new ArrayList<>(AssignedIds.reused(log));
-        anomalies.addAll(AssignedIds.surplus(log));
+        var anomalies = new ArrayList<>(AssignedIds.reusedIds(log));
+        anomalies.addAll(AssignedIds.surplusItems(log));
         var written = new ArrayList<ObjectHistory>();
         var unread = new ArrayList<ObjectHistory>();
         int reads = 0;
@@ -38,22 +38,22 @@ public final class Durability {
         }
         var coverage = new ReadCoverage(written, unread);
         var gap =
-                log.gap()
+                log.incompletenessReason()
                         .or(() ->
                                 written.isEmpty()
                                         ? Optional.of(
                                                 "no client reported an acknowledged 'add', so"
                                                         + " nothing was checked")
-                                        : coverage.gap())
-                        .or(() -> AssignedIds.doubt(log));
+                                        : coverage.inconclusiveReason())
+                        .or(() -> AssignedIds.inconclusiveReason(log));
         var held =
                 "no acknowledged write was lost or duplicated (%s%s)"
-                        .formatted(Quantity.count(reads, "read"), coverage.note());
+                        .formatted(Quantity.count(reads, "read"), coverage.successSuffix());
         return new HistoryCheckResult(anomalies, gap.isEmpty(), gap.orElse(held));
     }
 
     /// The trace index of the first acknowledgement of the writes that a response lacks, if any.
-    public static OptionalInt firstLost(ClientHistory log, int response) {
+    public static OptionalInt firstLostAcknowledgement(ClientHistory log, int response) {
         return log.collections().stream()
                 .flatMap(history -> new ItemCounts(history).losses().stream())
                 .filter(loss -> loss.read().end() == response)
@@ -62,9 +62,9 @@ public final class Durability {
     }
 
     /// The trace indices of the invocations of all acknowledged writes that a response lacks.
-    public static List<Integer> lost(ClientHistory log, int response) {
+    public static List<Integer> lostWriteEntries(ClientHistory log, int response) {
         return log.collections().stream()
-                .flatMap(history -> new ItemCounts(history).lost(response).stream())
+                .flatMap(history -> new ItemCounts(history).lostWrites(response).stream())
                 .map(Call::begin)
                 .toList();
     }
@@ -75,7 +75,7 @@ public final class Durability {
                 Anomaly.of(
                         read,
                         List.of(duplicate.write()),
-                        place(read) + " has a duplicate: " + duplicate.describe());
+                        readTarget(read) + " has a duplicate: " + duplicate.describe());
         var receivers =
                 duplicate.writes() == 1 ? log.receivers(duplicate.write()) : List.<String>of();
         // The server that answered the read may have had no part in the write.
@@ -97,7 +97,7 @@ public final class Durability {
                 List.of(loss.first(), loss.last()),
                 "%s is missing %s, acknowledged %s%s"
                         .formatted(
-                                place(loss.read()),
+                                readTarget(loss.read()),
                                 Quantity.count(loss.count(), "write"),
                                 loss.count() == 1
                                         ? "at " + first
@@ -109,7 +109,7 @@ public final class Durability {
     }
 
     /// The server that was asked, if the call names one, or else the object.
-    static String place(Call read) {
+    static String readTarget(Call read) {
         return read.is(Operation.LIST) ? read.values().getFirst() : read.object();
     }
 }

@@ -13,17 +13,17 @@ import java.util.Map;
 final class Frontier<S> {
 
     /// Only configurations that agree on all of this are compared.
-    private record Key(Object state, Pending goal, boolean owesDue) {}
+    private record Key(Object state, Pending goal, boolean owesReturningCall) {}
 
     private final Map<Key, List<Configuration<S>>> groups = new LinkedHashMap<>();
-    private final Pending due;
+    private final Pending returningCall;
     private final int groupSize;
     private long comparisons;
 
-    /// @param due the call that is returning
+    /// @param returningCall the call that is returning
     /// @param groupSize the number of configurations per state beyond which they are merged
-    Frontier(Pending due, int groupSize) {
-        this.due = due;
+    Frontier(Pending returningCall, int groupSize) {
+        this.returningCall = returningCall;
         this.groupSize = groupSize;
     }
 
@@ -31,7 +31,7 @@ final class Frontier<S> {
     ///
     /// @return the configuration as stored; null if another one dominates it
     Configuration<S> add(Configuration<S> offered) {
-        var key = new Key(offered.state(), offered.goal(), offered.owed().has(due.bit()));
+        var key = new Key(offered.state(), offered.goal(), offered.owed().has(returningCall.bit()));
         var group = groups.computeIfAbsent(key, _ -> new ArrayList<>());
         comparisons += group.size();
         for (var other : group) {

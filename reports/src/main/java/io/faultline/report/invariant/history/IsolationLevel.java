@@ -28,7 +28,7 @@ public enum IsolationLevel {
         long transactions = 0;
         long dependencies = 0;
         for (var history : log.histories(ObjectHistory.Type.DATABASE)) {
-            var database = new ListAppend(history, log.refused());
+            var database = new ListAppend(history, log.refusedCalls());
             var ambiguity = database.ambiguity();
             if (ambiguity.isPresent()) {
                 gaps.add(ambiguity.get());
@@ -39,10 +39,10 @@ public enum IsolationLevel {
                 database.lostUpdate().ifPresent(anomalies::add);
             }
             var graph = database.graph();
-            graph.cycle(this).ifPresent(anomalies::add);
+            graph.forbiddenCycle(this).ifPresent(anomalies::add);
             transactions += history.calls().stream().filter(call -> !call.isOpen()).count();
             dependencies += graph.size();
-            if (!graph.hasRead()) {
+            if (!graph.hasReadDependency()) {
                 gaps.add(
                         "no transaction on '%s' read what another had appended, so nothing was checked"
                                 .formatted(history.object()));
@@ -51,7 +51,7 @@ public enum IsolationLevel {
         boolean isEmpty = transactions == 0;
         return HistoryCheckResult.of(
                 anomalies,
-                log.gap()
+                log.incompletenessReason()
                         .or(() -> gaps.stream().findFirst())
                         .or(() ->
                                 Optional.of("no 'transaction' returned, so nothing was checked")

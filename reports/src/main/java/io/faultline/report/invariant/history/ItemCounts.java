@@ -67,13 +67,13 @@ final class ItemCounts {
     private final Map<String, Item> items = new LinkedHashMap<>();
     private final List<Integer> openTakes = new ArrayList<>();
     private final List<Call> responses;
-    private final List<String> expected;
-    private final int written;
+    private final List<String> expectedItems;
+    private final int firstAcknowledgedEntry;
 
     ItemCounts(ObjectHistory history) {
         isQueue = history.type() == ObjectHistory.Type.QUEUE;
-        written = history.firstAcknowledged(Operation.ADD);
-        history.calls().forEach(this::invoke);
+        firstAcknowledgedEntry = history.firstAcknowledged(Operation.ADD);
+        history.calls().forEach(this::recordInvocation);
         responses =
                 history.calls().stream()
                         .filter(call -> !call.isOpen())
@@ -86,7 +86,7 @@ final class ItemCounts {
                 item(call).takeEnds.add(call.end());
             }
         }
-        expected =
+        expectedItems =
                 items.entrySet().stream()
                         .filter(it ->
                                 it.getValue().acknowledged.size()
@@ -99,7 +99,7 @@ final class ItemCounts {
         return items.computeIfAbsent(call.item(), _ -> new Item());
     }
 
-    private void invoke(Call call) {
+    private void recordInvocation(Call call) {
         if (call.is(Operation.ADD)) {
             item(call).adds.add(call);
             item(call).addBegins.add(call.begin());
@@ -127,10 +127,12 @@ final class ItemCounts {
                     && item.acknowledged.getFirst().end() < call.begin();
         }
         if (call.isSnapshot()) {
-            return call.begin() > written;
+            return call.begin() > firstAcknowledgedEntry;
         }
         // A queue that delivered every acknowledged item has lost none.
-        return call.is(Operation.TAKE) && expected.isEmpty() && written != Call.NEVER;
+        return call.is(Operation.TAKE)
+                && expectedItems.isEmpty()
+                && firstAcknowledgedEntry != Call.NEVER;
     }
 
     /// In order of response.
@@ -139,23 +141,24 @@ final class ItemCounts {
     }
 
     /// The writes of the loss that the response at a trace index shows, if it shows one.
-    List<Call> lost(int response) {
+    List<Call> lostWrites(int response) {
         return reads().stream()
                 .filter(read -> read.end() == response && loss(read).isPresent())
-                .flatMap(read -> missing(read).stream())
+                .flatMap(read -> missingWrites(read).stream())
                 .toList();
     }
 
-    private List<Call> missing(Call read) {
+    private List<Call> missingWrites(Call read) {
         if (read.isSnapshot()) {
-            return missing(read, expected, copies(read));
+            return missingWrites(read, expectedItems, itemCounts(read));
         }
         return read.is(Operation.CONTAINS) && read.result().equals(Call.FALSE)
-                ? missing(read, List.of(read.item()), Map.of())
+                ? missingWrites(read, List.of(read.item()), Map.of())
                 : List.of();
     }
 
-    private List<Call> missing(Call read, Collection<String> names, Map<String, Integer> found) {
+    private List<Call> missingWrites(
+            Call read, Collection<String> names, Map<String, Integer> found) {
         var missing = new ArrayList<Call>();
         for (var name : names) {
             var item = items.get(name);
@@ -168,15 +171,15 @@ final class ItemCounts {
                     missing.add(adds.get(i));
                 }
             } else if (copies == 0) {
-                lastingAdd(item, read).ifPresent(missing::add);
+                survivingAdd(item, read).ifPresent(missing::add);
             }
         }
         return missing;
     }
 
     private Optional<Loss> loss(Call read) {
-        var missing = missing(read);
-        int excused = before(openTakes, read.end());
+        var missing = missingWrites(read);
+        int excused = countBefore(openTakes, read.end());
         if (missing.size() <= excused) {
             return Optional.empty();
         }
@@ -191,14 +194,14 @@ final class ItemCounts {
     }
 
     /// An add to a set that was acknowledged before a read, and that no remove can have undone.
-    private static Optional<Call> lastingAdd(Item item, Call read) {
+    private static Optional<Call> survivingAdd(Item item, Call read) {
         var removed = item.removes.lowerEntry(read.end());
         int since = removed == null ? -1 : removed.getValue();
         var adds = item.acknowledged;
         // Those that returned before the last remove did are undone.
         int first =
                 Collections.binarySearch(
-                        adds, read.returning(since, ""), Comparator.comparingInt(Call::end));
+                        adds, read.withResponse(since, ""), Comparator.comparingInt(Call::end));
         for (int i = Math.max(first, -1 - first);
                 i < adds.size() && adds.get(i).end() < read.begin();
                 i++) {
@@ -215,7 +218,7 @@ final class ItemCounts {
         var duplicates = new ArrayList<Duplicate>();
         for (var read : responses) {
             if (read.is(Operation.LIST)) {
-                copies(read).entrySet().stream()
+                itemCounts(read).entrySet().stream()
                         .flatMap(it ->
                                 duplicate(read, it.getKey(), it.getValue(), read.begin()).stream())
                         .findFirst()
@@ -233,21 +236,21 @@ final class ItemCounts {
         if (item == null) {
             return Optional.empty();
         }
-        int copies = listed + before(item.takeEnds, takenBefore);
-        int writes = before(item.addBegins, read.end());
+        int copies = listed + countBefore(item.takeEnds, takenBefore);
+        int writes = countBefore(item.addBegins, read.end());
         return writes > 0 && copies > writes
                 ? Optional.of(new Duplicate(read, name, copies, writes, item.adds.get(writes - 1)))
                 : Optional.empty();
     }
 
-    private static Map<String, Integer> copies(Call snapshot) {
+    private static Map<String, Integer> itemCounts(Call snapshot) {
         var copies = new LinkedHashMap<String, Integer>();
         snapshot.items().forEach(item -> copies.merge(item, 1, Integer::sum));
         return copies;
     }
 
     /// The number of entries in a sorted list that precede an entry.
-    private static int before(List<Integer> sorted, int entry) {
+    private static int countBefore(List<Integer> sorted, int entry) {
         return -1 - Collections.binarySearch(sorted, entry, (one, key) -> one < key ? -1 : 1);
     }
 }

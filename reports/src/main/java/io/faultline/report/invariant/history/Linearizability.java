@@ -25,7 +25,7 @@ public final class Linearizability {
                 undecided.add(history.object());
             }
         }
-        var used = histories.stream().filter(it -> answered(it) > 0).toList();
+        var used = histories.stream().filter(it -> answeredCallCount(it) > 0).toList();
         var unread =
                 used.stream().filter(it -> it.calls().stream().noneMatch(Call::observes)).toList();
         var coverage = new ReadCoverage(used, unread);
@@ -37,20 +37,25 @@ public final class Linearizability {
                                     + " and there were no other calls"),
                     "");
         }
-        var gap = log.gap().or(() -> gap(used, undecided)).or(coverage::gap);
+        var gap =
+                log.incompletenessReason()
+                        .or(() -> inconclusiveReason(used, undecided))
+                        .or(coverage::inconclusiveReason);
         var held =
                 "the history is linearizable (%s on %s%s)"
                         .formatted(
                                 Quantity.count(
-                                        used.stream().mapToLong(Linearizability::answered).sum(),
+                                        used.stream()
+                                                .mapToLong(Linearizability::answeredCallCount)
+                                                .sum(),
                                         "operation"),
                                 Quantity.count(used.size(), "object"),
-                                coverage.note());
+                                coverage.successSuffix());
         return new HistoryCheckResult(anomalies, gap.isEmpty(), gap.orElse(held));
     }
 
     /// A take that returned a batch stands in a history once for each item.
-    private static long answered(ObjectHistory history) {
+    private static long answeredCallCount(ObjectHistory history) {
         return history.calls().stream()
                 .filter(call -> !call.isOpen())
                 .mapToInt(Call::begin)
@@ -58,7 +63,8 @@ public final class Linearizability {
                 .count();
     }
 
-    private static Optional<String> gap(List<ObjectHistory> used, List<String> undecided) {
+    private static Optional<String> inconclusiveReason(
+            List<ObjectHistory> used, List<String> undecided) {
         if (used.isEmpty()) {
             return Optional.of(
                     "no call returned, so nothing was checked; clients must report their calls as"

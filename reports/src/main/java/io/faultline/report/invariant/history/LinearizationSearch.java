@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class LinearizationSearch<S> {
 
     /// The number of configurations explored at a response, for each one that is kept.
-    private static final int EXPLORED = 8;
+    private static final int EXPLORED_PER_KEPT = 8;
 
     /// Comparing two configurations takes about this fraction of the time of a step.
     private static final int COMPARISONS_PER_STEP = 16;
@@ -35,36 +35,38 @@ final class LinearizationSearch<S> {
 
     private final Model<S> model;
     private final boolean isRelaxed;
-    private final int width;
+    private final int frontierWidth;
     private final Budget budget;
     private final List<Pending> inProgress = new ArrayList<>(); // earliest response first
     private final BitSet bitsInUse = new BitSet();
-    private final Map<String, Map<Effect, List<Pending>>> open = new HashMap<>(); // looked up
-    private int openCalls;
+    private final Map<String, Map<Effect, List<Pending>>> openCallsByKey =
+            new HashMap<>(); // looked up
+    private int openCallCount;
     private List<Configuration<S>> frontier = new ArrayList<>();
-    private boolean hasDropped;
+    private boolean hasDroppedConfiguration;
 
     /// The steps that are left for checking a history. Steps, unlike seconds, are deterministic.
     static final class Budget {
-        private long steps;
+        private long remainingSteps;
 
-        Budget(long steps) {
-            this.steps = steps;
+        Budget(long remainingSteps) {
+            this.remainingSteps = remainingSteps;
         }
 
-        boolean isSpent() {
-            return steps < 0;
+        boolean isExhausted() {
+            return remainingSteps < 0;
         }
     }
 
-    /// @param width the number of configurations to keep: in all if restricted, per state if
-    ///   relaxed
-    LinearizationSearch(Model<S> model, boolean isRelaxed, int width, Budget budget) {
+    /// @param frontierWidth the number of configurations to keep: in all if restricted, per state
+    ///   if relaxed
+    LinearizationSearch(Model<S> model, boolean isRelaxed, int frontierWidth, Budget budget) {
         this.model = model;
         this.isRelaxed = isRelaxed;
-        this.width = width;
+        this.frontierWidth = frontierWidth;
         this.budget = budget;
-        frontier.add(new Configuration<>(model.initial(), Bits.NONE, Bits.NONE, Bits.NONE, null));
+        frontier.add(
+                new Configuration<>(model.initialState(), Bits.NONE, Bits.NONE, Bits.NONE, null));
     }
 
     /// Returns the call at which the configurations or the budget ran out, if they did.
@@ -74,31 +76,32 @@ final class LinearizationSearch<S> {
             if (next < calls.size()
                     && (inProgress.isEmpty()
                             || calls.get(next).begin() < inProgress.getFirst().call().end())) {
-                begin(calls.get(next++));
+                onInvocation(calls.get(next++));
             } else {
                 var due = inProgress.getFirst();
                 frontier = new Advance(due).run();
-                if (frontier.isEmpty() || budget.isSpent()) {
+                if (frontier.isEmpty() || budget.isExhausted()) {
                     return Optional.of(due.call());
                 }
-                end(due);
+                onResponse(due);
             }
         }
         return Optional.empty();
     }
 
     /// Whether a configuration was dropped that might have explained the history.
-    boolean hasDropped() {
-        return hasDropped;
+    boolean hasDroppedConfiguration() {
+        return hasDroppedConfiguration;
     }
 
-    private void begin(Call call) {
+    private void onInvocation(Call call) {
         if (call.isOpen()) {
             if (call.mutates()) {
-                open.computeIfAbsent(model.key(call), _ -> new LinkedHashMap<>())
+                openCallsByKey
+                        .computeIfAbsent(model.key(call), _ -> new LinkedHashMap<>())
                         .computeIfAbsent(
                                 new Effect(call.operation(), call.values()), _ -> new ArrayList<>())
-                        .add(new Pending(call, openCalls++));
+                        .add(new Pending(call, openCallCount++));
             }
             return;
         }
@@ -109,21 +112,21 @@ final class LinearizationSearch<S> {
             place--;
         }
         inProgress.add(place, pending);
-        model.begin(call);
-        frontier.replaceAll(it -> model.accepts(it.state(), call) ? it : it.owing(pending));
+        model.onInvocation(call);
+        frontier.replaceAll(it -> model.accepts(it.state(), call) ? it : it.withOwed(pending));
     }
 
-    private void end(Pending due) {
-        if (!isRelaxed && frontier.size() > width) {
+    private void onResponse(Pending due) {
+        if (!isRelaxed && frontier.size() > frontierWidth) {
             frontier.sort(
                     Comparator.<Configuration<S>>comparingInt(it -> it.spentOpen().count())
                             .thenComparingInt(it -> it.owed().count() + it.spent().count()));
-            frontier.subList(width, frontier.size()).clear();
-            hasDropped = true;
+            frontier.subList(frontierWidth, frontier.size()).clear();
+            hasDroppedConfiguration = true;
         }
         inProgress.removeFirst();
         bitsInUse.clear(due.bit());
-        var simplify = model.end(due.call(), frontier.getFirst().state());
+        var simplify = model.onResponse(due.call(), frontier.getFirst().state());
         frontier.replaceAll(it -> it.in(simplify.apply(it.state())));
     }
 
@@ -134,7 +137,7 @@ final class LinearizationSearch<S> {
         ///   changed the state; else 2
         private record Offer(Operation operation, Object next, int urgency) {}
 
-        private final Pending due;
+        private final Pending returningCall;
         private final Frontier<S> reached;
         private final Frontier<S> seen;
         // By the number of open calls spent: explanations that need fewer come first.
@@ -142,23 +145,25 @@ final class LinearizationSearch<S> {
         private final List<Offer> offers = new ArrayList<>();
         private Configuration<S> current;
 
-        Advance(Pending due) {
-            this.due = due;
-            reached = new Frontier<>(due, isRelaxed ? width : Integer.MAX_VALUE);
-            seen = new Frontier<>(due, isRelaxed ? width : Integer.MAX_VALUE);
+        Advance(Pending returningCall) {
+            this.returningCall = returningCall;
+            reached = new Frontier<>(returningCall, isRelaxed ? frontierWidth : Integer.MAX_VALUE);
+            seen = new Frontier<>(returningCall, isRelaxed ? frontierWidth : Integer.MAX_VALUE);
         }
 
         List<Configuration<S>> run() {
             for (var configuration : frontier) {
-                if (!configuration.owed().has(due.bit())) {
-                    reached.add(configuration.after(due));
+                if (!configuration.owed().has(returningCall.bit())) {
+                    reached.add(configuration.after(returningCall));
                 }
                 explore(configuration);
             }
             long charged = 0;
-            for (long explored = 0; !queue.isEmpty() && !budget.isSpent(); explored++) {
-                if (!isRelaxed && explored > (long) width * EXPLORED && !reached.isEmpty()) {
-                    hasDropped = true;
+            for (long explored = 0; !queue.isEmpty() && !budget.isExhausted(); explored++) {
+                if (!isRelaxed
+                        && explored > (long) frontierWidth * EXPLORED_PER_KEPT
+                        && !reached.isEmpty()) {
+                    hasDroppedConfiguration = true;
                     break;
                 }
                 var cheapest = queue.firstEntry();
@@ -167,9 +172,9 @@ final class LinearizationSearch<S> {
                     queue.remove(cheapest.getKey());
                 }
                 offers.clear();
-                model.steps(this);
+                model.offerSteps(this);
                 long cost = (seen.comparisons() + reached.comparisons()) / COMPARISONS_PER_STEP;
-                budget.steps -= 1 + cost - charged;
+                budget.remainingSteps -= 1 + cost - charged;
                 charged = cost;
             }
             return reached.toList();
@@ -177,8 +182,9 @@ final class LinearizationSearch<S> {
 
         /// A call that need not change the state any more may still do so until it returns.
         private void explore(Configuration<S> configuration) {
-            if (configuration.owed().has(due.bit())
-                    || due.call().mutates() && !configuration.spent().has(due.bit())) {
+            if (configuration.owed().has(returningCall.bit())
+                    || returningCall.call().mutates()
+                            && !configuration.spent().has(returningCall.bit())) {
                 var stored = seen.add(configuration);
                 if (stored != null) {
                     queue.computeIfAbsent(stored.spentOpen().count(), _ -> new ArrayDeque<>())
@@ -193,8 +199,8 @@ final class LinearizationSearch<S> {
         }
 
         @Override
-        public Pending due() {
-            return due;
+        public Pending returningCall() {
+            return returningCall;
         }
 
         @Override
@@ -203,7 +209,7 @@ final class LinearizationSearch<S> {
         }
 
         @Override
-        public List<Pending> owed() {
+        public List<Pending> owedCalls() {
             var owed = new ArrayList<Pending>();
             for (var pending : inProgress) {
                 if (current.owed().has(pending.bit())) {
@@ -214,7 +220,7 @@ final class LinearizationSearch<S> {
         }
 
         @Override
-        public List<Pending> available(String key) {
+        public List<Pending> availableCalls(String key) {
             var available = new ArrayList<Pending>();
             for (var pending : inProgress) {
                 if (!current.spent().has(pending.bit())
@@ -223,12 +229,12 @@ final class LinearizationSearch<S> {
                     available.add(pending);
                 }
             }
-            for (var alike : open.getOrDefault(key, Map.of()).values()) {
+            for (var alike : openCallsByKey.getOrDefault(key, Map.of()).values()) {
                 if (!current.spentOpen().has(alike.getLast().bit())) {
                     available.add(firstUnspent(alike));
                 }
             }
-            budget.steps -= (inProgress.size() + available.size()) / COMPARISONS_PER_STEP;
+            budget.remainingSteps -= (inProgress.size() + available.size()) / COMPARISONS_PER_STEP;
             return available;
         }
 
@@ -248,7 +254,7 @@ final class LinearizationSearch<S> {
 
         @Override
         public void pursue(Pending goal) {
-            explore(current.pursuing(goal));
+            explore(current.withGoal(goal));
         }
 
         @Override
@@ -259,7 +265,7 @@ final class LinearizationSearch<S> {
             if (!isNew(new Offer(call.operation(), next, isOwed ? urgency : 0))) {
                 return;
             }
-            budget.steps--;
+            budget.remainingSteps--;
             var owed = call.isOpen() ? current.owed() : current.owed().without(pending.bit());
             for (var other : inProgress) {
                 if (owed.has(other.bit())
@@ -276,8 +282,9 @@ final class LinearizationSearch<S> {
                                     ? current.spentOpen().with(pending.bit())
                                     : current.spentOpen(),
                             goal() != null && owed.has(goal().bit()) ? goal() : null);
-            if (pending.equals(due) || current.owed().has(due.bit()) && !owed.has(due.bit())) {
-                reached.add(after.after(due));
+            if (pending.equals(returningCall)
+                    || current.owed().has(returningCall.bit()) && !owed.has(returningCall.bit())) {
+                reached.add(after.after(returningCall));
             }
             explore(after);
         }

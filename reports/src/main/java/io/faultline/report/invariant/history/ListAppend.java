@@ -22,61 +22,62 @@ import java.util.stream.Collectors;
 /// of them. Otherwise it counts as aborted, which contradicts no read.
 final class ListAppend {
 
-    private static final int QUOTED = 60;
+    private static final int MAX_QUOTE_LENGTH = 60;
 
     private record Item(String key, String value) {}
 
     /// @param reader the position of the transaction
-    /// @param foreign the number of items before those that the reader itself had appended
-    private record Read(int reader, String key, List<String> items, int foreign) {}
+    /// @param foreignItemCount the number of items before those that the reader itself had appended
+    private record Read(int reader, String key, List<String> items, int foreignItemCount) {}
 
     private record Version(String key, List<String> items) {}
 
     private final List<Transaction> transactions;
     private final Map<Item, Integer> writers = new LinkedHashMap<>();
     // The neighbours of an item among its writer's appends to the list. Looked up, never iterated.
-    private final Map<Item, String> earlier = new HashMap<>();
-    private final Map<Item, String> later = new HashMap<>();
-    private final Map<Item, Call> aborted = new HashMap<>(); // looked up, never iterated
-    private final List<Item> repeated = new ArrayList<>();
+    private final Map<Item, String> previousAppend = new HashMap<>();
+    private final Map<Item, String> nextAppend = new HashMap<>();
+    private final Map<Item, Call> abortedWriters = new HashMap<>(); // looked up, never iterated
+    private final List<Item> duplicateItems = new ArrayList<>();
     private final List<Read> reads = new ArrayList<>();
-    private final Map<String, Read> longest = new LinkedHashMap<>();
-    private final Set<String> unordered = new HashSet<>(); // looked up, never iterated
+    private final Map<String, Read> longestReadByKey = new LinkedHashMap<>();
+    private final Set<String> keysWithConflictingOrder =
+            new HashSet<>(); // looked up, never iterated
     private final Map<String, Anomaly> anomalies = new LinkedHashMap<>();
 
     ListAppend(ObjectHistory database, List<Call> refused) {
         transactions = database.calls().stream().map(Transaction::of).toList();
         for (int i = 0; i < transactions.size(); i++) {
-            index(i);
+            indexAppends(i);
         }
         refused.stream()
                 .filter(call ->
                         call.is(Operation.TRANSACTION) && call.object().equals(database.object()))
-                .forEach(
-                        call -> appends(Transaction.of(call)).forEach(it -> aborted.put(it, call)));
-        for (int i = 0; i < transactions.size() && repeated.isEmpty(); i++) {
+                .forEach(call ->
+                        appends(Transaction.of(call)).forEach(it -> abortedWriters.put(it, call)));
+        for (int i = 0; i < transactions.size() && duplicateItems.isEmpty(); i++) {
             var own = new HashMap<String, List<String>>(); // looked up, never iterated
             for (var step : transactions.get(i).steps()) {
                 var appended = own.computeIfAbsent(step.key(), _ -> new ArrayList<>());
                 if (step.isAppend()) {
                     appended.addAll(step.items());
                 } else {
-                    read(i, step, appended);
+                    recordRead(i, step, appended);
                 }
             }
         }
     }
 
-    private void index(int writer) {
+    private void indexAppends(int writer) {
         var last = new HashMap<String, Item>(); // looked up, never iterated
         for (var item : appends(transactions.get(writer))) {
             if (writers.put(item, writer) != null) {
-                repeated.add(item);
+                duplicateItems.add(item);
             }
             var previous = last.put(item.key, item);
             if (previous != null) {
-                earlier.put(item, previous.value);
-                later.put(previous, item.value);
+                previousAppend.put(item, previous.value);
+                nextAppend.put(previous, item.value);
             }
         }
     }
@@ -90,7 +91,7 @@ final class ListAppend {
 
     /// Why nothing can be inferred, if that is so.
     Optional<String> ambiguity() {
-        return repeated.stream()
+        return duplicateItems.stream()
                 .findFirst()
                 .map(it ->
                         "%s was appended to %s more than once; the items of a list must be unique"
@@ -106,9 +107,10 @@ final class ListAppend {
         return transactions.get(transaction).call();
     }
 
-    private void read(int reader, Transaction.Step step, List<String> own) {
+    private void recordRead(int reader, Transaction.Step step, List<String> own) {
         var read = new Read(reader, step.key(), step.items(), step.items().size() - own.size());
-        if (read.foreign < 0 || !read.items.subList(read.foreign, read.items.size()).equals(own)) {
+        if (read.foreignItemCount < 0
+                || !read.items.subList(read.foreignItemCount, read.items.size()).equals(own)) {
             report(
                     "internal inconsistency",
                     read,
@@ -130,13 +132,13 @@ final class ListAppend {
     private boolean isValid(Read read, String value, Set<String> seen) {
         var item = new Item(read.key, value);
         var writer = writers.get(item);
-        if (writer == null && aborted.containsKey(item)) {
+        if (writer == null && abortedWriters.containsKey(item)) {
             report(
                     "G1a (aborted read)",
                     read,
-                    List.of(aborted.get(item)),
+                    List.of(abortedWriters.get(item)),
                     "contains %s, although call %s was refused"
-                            .formatted(value, aborted.get(item).id()));
+                            .formatted(value, abortedWriters.get(item).id()));
         } else if (writer == null) {
             report(
                     "garbage read",
@@ -149,19 +151,19 @@ final class ListAppend {
                     read,
                     List.of(call(writer)),
                     "contains %s twice".formatted(value));
-        } else if (writer == read.reader && seen.size() <= read.foreign) {
+        } else if (writer == read.reader && seen.size() <= read.foreignItemCount) {
             report(
                     "internal inconsistency",
                     read,
                     List.of(),
                     "contains %s before the transaction appended it".formatted(value));
-        } else if (earlier.containsKey(item) && !seen.contains(earlier.get(item))) {
+        } else if (previousAppend.containsKey(item) && !seen.contains(previousAppend.get(item))) {
             report(
                     "incompatible order",
                     read,
                     List.of(call(writer)),
                     "has no %s before %s, although %s appended them in this order"
-                            .formatted(earlier.get(item), value, call(writer).describe()));
+                            .formatted(previousAppend.get(item), value, call(writer).describe()));
         } else {
             return true;
         }
@@ -169,9 +171,9 @@ final class ListAppend {
     }
 
     private void checkIntermediate(Read read) {
-        if (read.foreign > 0) {
-            var last = new Item(read.key, read.items.get(read.foreign - 1));
-            if (later.containsKey(last)) {
+        if (read.foreignItemCount > 0) {
+            var last = new Item(read.key, read.items.get(read.foreignItemCount - 1));
+            if (nextAppend.containsKey(last)) {
                 var writer = call(writers.get(last));
                 report(
                         "G1b (intermediate read)",
@@ -184,11 +186,11 @@ final class ListAppend {
     }
 
     private void checkOrder(Read read) {
-        var other = longest.getOrDefault(read.key, read);
+        var other = longestReadByKey.getOrDefault(read.key, read);
         int common = Math.min(read.items.size(), other.items.size());
         for (int i = 0; i < common; i++) {
             if (!read.items.get(i).equals(other.items.get(i))) {
-                unordered.add(read.key);
+                keysWithConflictingOrder.add(read.key);
                 report(
                         "incompatible order",
                         read,
@@ -201,7 +203,7 @@ final class ListAppend {
                 return;
             }
         }
-        longest.put(read.key, read.items.size() > common ? read : other);
+        longestReadByKey.put(read.key, read.items.size() > common ? read : other);
     }
 
     private void report(String kind, Read read, List<Call> others, String problem) {
@@ -220,7 +222,7 @@ final class ListAppend {
     Optional<Anomaly> lostUpdate() {
         var updaters = new HashMap<Version, Integer>(); // looked up, never iterated
         for (var read : reads) {
-            if (read.foreign < read.items.size()
+            if (read.foreignItemCount < read.items.size()
                     || !transactions.get(read.reader).appendsTo(read.key)) {
                 continue;
             }
@@ -239,14 +241,15 @@ final class ListAppend {
                                                 two.describe(),
                                                 read.key,
                                                 Call.abbreviate(
-                                                        String.join(" ", read.items), QUOTED))));
+                                                        String.join(" ", read.items),
+                                                        MAX_QUOTE_LENGTH))));
             }
         }
         return Optional.empty();
     }
 
     DependencyGraph graph() {
-        var unread = unread();
+        var unread = unreadAppends();
         var ends = new LinkedHashMap<String, ListEnd>();
         unread.forEach((writer, items) ->
                 items.forEach((key, item) ->
@@ -255,30 +258,34 @@ final class ListAppend {
                                         _ -> new ListEnd(key, transactions.size() + ends.size()))
                                 .add(writer, item)));
         var dependencies = new ArrayList<Dependency>();
-        longest.forEach((key, read) -> {
-            for (int i = 1; i <= read.items.size() && !unordered.contains(key); i++) {
+        longestReadByKey.forEach((key, read) -> {
+            for (int i = 1;
+                    i <= read.items.size() && !keysWithConflictingOrder.contains(key);
+                    i++) {
                 int writer = writers.get(new Item(key, read.items.get(i - 1)));
                 if (i < read.items.size()) {
-                    dependencies.add(before(Relation.WW, writer, key, i));
+                    dependencies.add(dependencyOnWriter(Relation.WW, writer, key, i));
                 } else if (ends.containsKey(key)) {
-                    dependencies.addAll(ends.get(key).afterWriter(writer));
+                    dependencies.addAll(ends.get(key).dependenciesOnWriter(writer));
                 }
             }
         });
         for (var read : reads) {
-            if (read.foreign > 0) {
-                var last = new Item(read.key, read.items.get(read.foreign - 1));
+            if (read.foreignItemCount > 0) {
+                var last = new Item(read.key, read.items.get(read.foreignItemCount - 1));
                 dependencies.add(
                         new Dependency(
                                 Relation.WR, writers.get(last), read.reader, read.key, last.value));
             }
-            if (unordered.contains(read.key)) {
+            if (keysWithConflictingOrder.contains(read.key)) {
                 continue;
             }
-            if (read.foreign < longest.get(read.key).items.size()) {
-                dependencies.add(before(Relation.RW, read.reader, read.key, read.foreign));
+            if (read.foreignItemCount < longestReadByKey.get(read.key).items.size()) {
+                dependencies.add(
+                        dependencyOnWriter(
+                                Relation.RW, read.reader, read.key, read.foreignItemCount));
             } else if (ends.containsKey(read.key)) {
-                dependencies.addAll(ends.get(read.key).afterReader(read.reader));
+                dependencies.addAll(ends.get(read.key).dependenciesOnReader(read.reader));
             }
         }
         dependencies.removeIf(it -> it.from() == it.to());
@@ -290,15 +297,17 @@ final class ListAppend {
     }
 
     /// A transaction precedes the writer of the item at a position of a list.
-    private Dependency before(Relation relation, int transaction, String key, int position) {
-        var item = longest.get(key).items.get(position);
+    private Dependency dependencyOnWriter(
+            Relation relation, int transaction, String key, int position) {
+        var item = longestReadByKey.get(key).items.get(position);
         return new Dependency(relation, transaction, writers.get(new Item(key, item)), key, item);
     }
 
     /// By transaction and list, the first committed item that the list's longest read lacks.
-    private SequencedMap<Integer, Map<String, String>> unread() {
+    private SequencedMap<Integer, Map<String, String>> unreadAppends() {
         var seen = new HashSet<Item>();
-        longest.forEach((key, read) -> read.items.forEach(it -> seen.add(new Item(key, it))));
+        longestReadByKey.forEach(
+                (key, read) -> read.items.forEach(it -> seen.add(new Item(key, it))));
         var visible = seen.stream().map(writers::get).collect(Collectors.toSet());
         var unread = new LinkedHashMap<Integer, Map<String, String>>();
         writers.forEach((item, writer) -> {

@@ -31,36 +31,36 @@ final class ListEnd {
     }
 
     /// The dependencies on the writer of the last item that was read.
-    List<Dependency> afterWriter(int writer) {
-        return toAll(Relation.WW, writer);
+    List<Dependency> dependenciesOnWriter(int writer) {
+        return edgesToAllWriters(Relation.WW, writer);
     }
 
     /// The dependencies on a transaction that read the longest version of the list, except those
     /// that an earlier call has returned.
-    List<Dependency> afterReader(int reader) {
+    List<Dependency> dependenciesOnReader(int reader) {
         if (items.containsKey(reader)) {
-            return afterUpdater(reader);
+            return dependenciesOnUpdater(reader);
         }
         var dependencies = new ArrayList<Dependency>();
         dependencies.add(new Dependency(Relation.RW, reader, junction, key, ""));
         if (!isJoined) {
             isJoined = true;
-            dependencies.addAll(toAll(Relation.RW, junction));
+            dependencies.addAll(edgesToAllWriters(Relation.RW, junction));
         }
         return dependencies;
     }
 
     /// The junction would lead a reader that is also one of the writers back to itself. A second
     /// such reader is a lost update, for which one edge to the first is enough.
-    private List<Dependency> afterUpdater(int reader) {
+    private List<Dependency> dependenciesOnUpdater(int reader) {
         if (updater == NONE) {
             updater = reader;
-            return toAll(Relation.RW, reader);
+            return edgesToAllWriters(Relation.RW, reader);
         }
         return List.of(new Dependency(Relation.RW, reader, updater, key, items.get(updater)));
     }
 
-    private List<Dependency> toAll(Relation relation, int from) {
+    private List<Dependency> edgesToAllWriters(Relation relation, int from) {
         return items.entrySet().stream()
                 .map(it -> new Dependency(relation, from, it.getKey(), key, it.getValue()))
                 .toList();

@@ -40,7 +40,7 @@ final class ListModel implements Model<Integer> {
     }
 
     @Override
-    public Integer initial() {
+    public Integer initialState() {
         return EMPTY;
     }
 
@@ -51,10 +51,10 @@ final class ListModel implements Model<Integer> {
 
     @Override
     public boolean accepts(Integer list, Call call) {
-        return list.equals(call.is(Operation.READ) ? results.get(call) : after(list, call));
+        return list.equals(call.is(Operation.READ) ? results.get(call) : stateAfter(list, call));
     }
 
-    private Integer after(int list, Call call) {
+    private Integer stateAfter(int list, Call call) {
         int node = call.is(Operation.WRITE) ? EMPTY : list;
         for (var item : call.item().split(" ")) {
             node = trie.getOrDefault(new Branch(node, item), UNSEEN);
@@ -68,22 +68,24 @@ final class ListModel implements Model<Integer> {
     }
 
     @Override
-    public void steps(Position<Integer> position) {
-        for (var pending : position.available("")) {
+    public void offerSteps(Position<Integer> position) {
+        for (var pending : position.availableCalls("")) {
             int next =
-                    simplest(after(position.state(), pending.call()), position.due().call().end());
-            if (next != UNSEEN || pending.equals(position.due())) {
+                    canonicalState(
+                            stateAfter(position.state(), pending.call()),
+                            position.returningCall().call().end());
+            if (next != UNSEEN || pending.equals(position.returningCall())) {
                 position.step(pending, next);
             }
         }
     }
 
-    private int simplest(int list, int now) {
+    private int canonicalState(int list, int now) {
         return lastUse.getOrDefault(list, -1) < now ? UNSEEN : list;
     }
 
     @Override
-    public UnaryOperator<Integer> end(Call call, Integer sample) {
-        return list -> simplest(list, call.end());
+    public UnaryOperator<Integer> onResponse(Call call, Integer sample) {
+        return list -> canonicalState(list, call.end());
     }
 }

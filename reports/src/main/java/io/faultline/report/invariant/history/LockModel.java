@@ -53,7 +53,7 @@ final class LockModel implements Model<String> {
     }
 
     @Override
-    public String initial() {
+    public String initialState() {
         return FREE;
     }
 
@@ -68,15 +68,17 @@ final class LockModel implements Model<String> {
     }
 
     @Override
-    public void steps(Position<String> position) {
+    public void offerSteps(Position<String> position) {
         if (!position.state().equals(FREE)) {
-            position.available(position.state()).forEach(release -> position.step(release, FREE));
+            position.availableCalls(position.state())
+                    .forEach(release -> position.step(release, FREE));
             return;
         }
         // An open acquire explains nothing, so only those that are owed take effect.
-        for (var pending : position.owed()) {
+        for (var pending : position.owedCalls()) {
             if (pending.call().is(Operation.ACQUIRE)
-                    && (pending.equals(position.due()) || mayGoFirst(pending.call(), position))) {
+                    && (pending.equals(position.returningCall())
+                            || mayGoFirst(pending.call(), position))) {
                 position.step(pending, holder(pending.call()));
             }
         }
@@ -84,9 +86,9 @@ final class LockModel implements Model<String> {
 
     /// Whether an acquire can be released again before the due call, and may not be able to wait.
     private boolean mayGoFirst(Call acquire, Position<String> position) {
-        var releases = position.available(holder(acquire));
+        var releases = position.availableCalls(holder(acquire));
         return !releases.isEmpty()
                 && (releases.getFirst().call().end() < acquire.end()
-                        || blockedSince.get(acquire) >= position.due().call().end());
+                        || blockedSince.get(acquire) >= position.returningCall().call().end());
     }
 }

@@ -15,7 +15,7 @@ final class LostAppends {
     /// One anomaly for each list whose last read lacks a committed append, in trace order.
     static List<Anomaly> in(List<ObjectHistory> databases) {
         return databases.stream()
-                .flatMap(database -> Transaction.lists(database).stream())
+                .flatMap(database -> Transaction.listHistories(database).stream())
                 .flatMap(list ->
                         new ItemCounts(Delivery.withLastReads(list)).losses().stream().limit(1))
                 .map(LostAppends::anomaly)

@@ -41,7 +41,7 @@ final class MisplacedValue {
                                         && it.isOpen())
                         .findFirst();
         return Anomaly.of(
-                read.get().returning(anomaly.entry(), read.get().result()),
+                read.get().withResponse(anomaly.entry(), read.get().result()),
                 Stream.concat(write.stream(), unanswered.stream()).toList(),
                 "%s saw the value that %s wrote to another key%s"
                         .formatted(

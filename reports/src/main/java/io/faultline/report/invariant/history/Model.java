@@ -30,17 +30,17 @@ interface Model<S> {
         S state();
 
         /// The call that is returning, and so cannot be deferred.
-        Pending due();
+        Pending returningCall();
 
         /// The argument of an earlier [#pursue] that is still owed; null if there is none.
         Pending goal();
 
         /// The calls that must still take effect.
-        List<Pending> owed();
+        List<Pending> owedCalls();
 
         /// The calls with a [key][Model#key] that can still change the state, earliest response
         /// first.
-        List<Pending> available(String key);
+        List<Pending> availableCalls(String key);
 
         /// Lets a call take effect next.
         void step(Pending call, S next);
@@ -49,9 +49,9 @@ interface Model<S> {
         void pursue(Pending goal);
     }
 
-    S initial();
+    S initialState();
 
-    /// The key under which a call is [available][Position#available].
+    /// The key under which a call is [available][Position#availableCalls].
     String key(Call call);
 
     /// Whether a call can take effect in a state, with its response, and leave the state unchanged.
@@ -59,7 +59,7 @@ interface Model<S> {
 
     /// Offers every step that may have to precede the due call, and the due call itself. Steps that
     /// can just as well follow it are left out.
-    void steps(Position<S> position);
+    void offerSteps(Position<S> position);
 
     /// Whether a call leaves no trace if it takes effect immediately before a step.
     default boolean hides(Call step, Call call) {
@@ -67,13 +67,13 @@ interface Model<S> {
     }
 
     /// Announces a call that will return.
-    default void begin(Call call) {}
+    default void onInvocation(Call call) {}
 
     /// Announces a response.
     ///
     /// @param sample one of the states that are possible now
     /// @return a function that brings the possible states into their simplest form
-    default UnaryOperator<S> end(Call call, S sample) {
+    default UnaryOperator<S> onResponse(Call call, S sample) {
         return UnaryOperator.identity();
     }
 }

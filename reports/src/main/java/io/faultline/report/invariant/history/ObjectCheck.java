@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 final class ObjectCheck {
 
     private static final int FIRST_WIDTH = 16;
-    private static final int GROWTH = 4;
-    private static final long STEPS = 20_000_000;
+    private static final int WIDTH_GROWTH_FACTOR = 4;
+    private static final long BASE_STEP_BUDGET = 20_000_000;
     private static final long STEPS_PER_CALL = 2_000;
 
     /// A step on a collection takes about this many times as long as one on a register.
-    private static final int COLLECTION_STEP = 4;
+    private static final int COLLECTION_STEP_COST = 4;
 
     private final int firstWidth;
     private final LinearizationSearch.Budget budget;
@@ -30,8 +30,8 @@ final class ObjectCheck {
         this(
                 history,
                 FIRST_WIDTH,
-                (STEPS + STEPS_PER_CALL * history.calls().size())
-                        / (history.isCollection() ? COLLECTION_STEP : 1));
+                (BASE_STEP_BUDGET + STEPS_PER_CALL * history.calls().size())
+                        / (history.isCollection() ? COLLECTION_STEP_COST : 1));
     }
 
     ObjectCheck(ObjectHistory history, int firstWidth, long steps) {
@@ -39,15 +39,15 @@ final class ObjectCheck {
         budget = new LinearizationSearch.Budget(steps);
         anomaly =
                 switch (history.type()) {
-                    case REGISTER -> register(history);
+                    case REGISTER -> checkRegister(history);
                     case LOCK ->
-                            sweep(
+                            searchLinearization(
                                     history.calls(),
                                     history.calls(),
                                     () -> new LockModel(history.calls()));
-                    case SET, QUEUE -> collection(history);
+                    case SET, QUEUE -> checkCollection(history);
                     case LIST ->
-                            sweep(
+                            searchLinearization(
                                     history.calls(),
                                     history.calls(),
                                     () -> new ListModel(history.calls()));
@@ -65,20 +65,20 @@ final class ObjectCheck {
         return isDecided || anomaly.isPresent();
     }
 
-    private Optional<Anomaly> register(ObjectHistory history) {
+    private Optional<Anomaly> checkRegister(ObjectHistory history) {
         var zones = new Zones(history);
         var conflict = zones.firstConflict();
         if (conflict.isPresent() || zones.isComplete()) {
             return conflict;
         }
         var calls = RegisterModel.simplify(history.calls());
-        return sweep(calls, history.calls(), () -> new RegisterModel(calls));
+        return searchLinearization(calls, history.calls(), () -> new RegisterModel(calls));
     }
 
-    private Optional<Anomaly> collection(ObjectHistory history) {
-        var counted = miscount(new ItemCounts(history));
+    private Optional<Anomaly> checkCollection(ObjectHistory history) {
+        var counted = countAnomaly(new ItemCounts(history));
         // Counting explains an anomaly best, but a sweep may find an earlier one.
-        var calls = history.before(counted.map(Anomaly::entry).orElse(Call.NEVER)).calls();
+        var calls = history.truncatedBefore(counted.map(Anomaly::entry).orElse(Call.NEVER)).calls();
         boolean isQueue = history.type() == ObjectHistory.Type.QUEUE;
         boolean isWhole = isQueue || calls.stream().anyMatch(Call::isSnapshot);
         var parts = new LinkedHashMap<String, List<Call>>();
@@ -87,17 +87,18 @@ final class ObjectCheck {
         }
         return parts.values().stream()
                 .flatMap(part ->
-                        sweep(part, part, () -> new CollectionModel(part, isQueue)).stream())
+                        searchLinearization(part, part, () -> new CollectionModel(part, isQueue))
+                                .stream())
                 .min(Comparator.comparingInt(Anomaly::entry))
                 .or(() -> counted);
     }
 
-    private static Optional<Anomaly> miscount(ItemCounts inventory) {
+    private static Optional<Anomaly> countAnomaly(ItemCounts inventory) {
         var lost =
                 inventory.losses().stream()
                         .limit(1)
                         .map(loss ->
-                                explained(
+                                explainedAnomaly(
                                         loss.read(),
                                         loss.first(),
                                         loss.count() == 1
@@ -115,34 +116,34 @@ final class ObjectCheck {
         var duplicated =
                 inventory.duplicates().stream()
                         .limit(1)
-                        .map(it -> explained(it.read(), it.write(), it.describe()));
+                        .map(it -> explainedAnomaly(it.read(), it.write(), it.describe()));
         return Stream.concat(lost, duplicated).min(Comparator.comparingInt(Anomaly::entry));
     }
 
-    private static Anomaly explained(Call read, Call write, String reason) {
+    private static Anomaly explainedAnomaly(Call read, Call write, String reason) {
         return Anomaly.of(
                 read,
                 List.of(write),
-                Anomaly.unordered(read, List.of(write)).sentence() + ": " + reason);
+                Anomaly.noValidOrder(read, List.of(write)).sentence() + ": " + reason);
     }
 
     /// @param reported the same calls as the clients reported them
-    private <S> Optional<Anomaly> sweep(
+    private <S> Optional<Anomaly> searchLinearization(
             List<Call> calls, List<Call> reported, Supplier<Model<S>> model) {
-        for (int width = firstWidth; !budget.isSpent(); width *= GROWTH) {
+        for (int width = firstWidth; !budget.isExhausted(); width *= WIDTH_GROWTH_FACTOR) {
             var restricted = new LinearizationSearch<>(model.get(), false, width, budget);
             var stuck = restricted.run(calls);
             if (stuck.isEmpty()) {
                 return Optional.empty();
             }
-            if (restricted.hasDropped()) {
+            if (restricted.hasDroppedConfiguration()) {
                 stuck =
                         new LinearizationSearch<>(
                                         model.get(), true, Math.max(1, width / FIRST_WIDTH), budget)
                                 .run(calls);
             }
-            if (stuck.isPresent() && !budget.isSpent()) {
-                return stuck.map(call -> AnomalyExplainer.of(call, reported));
+            if (stuck.isPresent() && !budget.isExhausted()) {
+                return stuck.map(call -> AnomalyExplainer.explain(call, reported));
             }
         }
         isDecided = false;

@@ -57,32 +57,32 @@ record ObjectHistory(String object, Type type, List<Call> calls) {
     }
 
     /// The calls of one kind, answered or not.
-    List<Call> all(Operation operation) {
+    List<Call> callsOf(Operation operation) {
         return calls.stream().filter(call -> call.is(operation)).toList();
     }
 
     /// The calls of one kind that got a response.
-    List<Call> answered(Operation operation) {
+    List<Call> answeredCalls(Operation operation) {
         return calls.stream().filter(call -> call.is(operation) && !call.isOpen()).toList();
     }
 
     /// The history of a set or a queue. A list that only grows counts as a set, which a read lists.
     Optional<ObjectHistory> asCollection() {
-        if (type != Type.LIST || !all(Operation.WRITE).isEmpty()) {
+        if (type != Type.LIST || !callsOf(Operation.WRITE).isEmpty()) {
             return Optional.of(this).filter(ObjectHistory::isCollection);
         }
         return Optional.of(
-                new ObjectHistory(object, Type.SET, calls.stream().map(this::onSet).toList()));
+                new ObjectHistory(object, Type.SET, calls.stream().map(this::asSetCall).toList()));
     }
 
-    private Call onSet(Call call) {
+    private Call asSetCall(Call call) {
         return call.is(Operation.APPEND)
-                ? call.as(Operation.ADD, object, call.item(), "")
-                : call.as(Operation.LIST, object, object, call.result());
+                ? call.asOperation(Operation.ADD, object, call.item(), "")
+                : call.asOperation(Operation.LIST, object, object, call.result());
     }
 
     /// The history as it was just before an entry of the trace.
-    ObjectHistory before(int entry) {
+    ObjectHistory truncatedBefore(int entry) {
         if (entry == Call.NEVER) {
             return this;
         }
@@ -91,7 +91,7 @@ record ObjectHistory(String object, Type type, List<Call> calls) {
                 type,
                 calls.stream()
                         .filter(call -> call.begin() < entry)
-                        .map(call -> call.end() < entry ? call : call.opened())
+                        .map(call -> call.end() < entry ? call : call.withoutResponse())
                         .toList());
     }
 

@@ -22,7 +22,7 @@ final class OrderPerKey {
     private final List<Anomaly> anomalies = new ArrayList<>();
 
     /// The invocations of the writes that were found after an earlier write of their key.
-    private final Set<Integer> ordered = new HashSet<>();
+    private final Set<Integer> orderedWriteEntries = new HashSet<>();
 
     private OrderPerKey() {}
 
@@ -30,7 +30,8 @@ final class OrderPerKey {
         var check = new OrderPerKey();
         for (var history : log.collections()) {
             var adds =
-                    history.all(Operation.ADD).stream().collect(Collectors.groupingBy(Call::item));
+                    history.callsOf(Operation.ADD).stream()
+                            .collect(Collectors.groupingBy(Call::item));
             var reported = new HashSet<List<String>>();
             for (var read : log.listings(history)) {
                 check.firstInversion(read, adds)
@@ -40,14 +41,14 @@ final class OrderPerKey {
         }
         return HistoryCheckResult.of(
                 check.anomalies,
-                log.gap()
+                log.incompletenessReason()
                         .or(() ->
                                 Optional.of(
                                                 "no read listed two successive writes of one key,"
                                                         + " so nothing was checked")
-                                        .filter(_ -> check.ordered.isEmpty())),
+                                        .filter(_ -> check.orderedWriteEntries.isEmpty())),
                 "the items of each key are in order (%s compared)"
-                        .formatted(Quantity.count(check.ordered.size(), "write")));
+                        .formatted(Quantity.count(check.orderedWriteEntries.size(), "write")));
     }
 
     private Optional<Anomaly> firstInversion(Call read, Map<String, List<Call>> adds) {
@@ -73,7 +74,7 @@ final class OrderPerKey {
                                                 before.item())));
             }
             if (before.end() < write.begin()) {
-                ordered.add(write.begin());
+                orderedWriteEntries.add(write.begin());
             }
             latest.put(key, write.begin() < before.begin() ? before : write);
         }

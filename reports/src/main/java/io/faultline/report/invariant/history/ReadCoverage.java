@@ -11,17 +11,17 @@ import java.util.Optional;
 /// A workload with random keys always leaves a few of them unread. So a check requires answered
 /// reads of most objects of each type, and reports how many were left out.
 ///
-/// @param written the objects with an acknowledged write
-/// @param unread the written objects without an answered read
-record ReadCoverage(List<ObjectHistory> written, List<ObjectHistory> unread) {
+/// @param writtenObjects the objects with an acknowledged write
+/// @param unreadObjects the written objects without an answered read
+record ReadCoverage(List<ObjectHistory> writtenObjects, List<ObjectHistory> unreadObjects) {
 
     /// Why the check is vacuous, if it is.
-    Optional<String> gap() {
+    Optional<String> inconclusiveReason() {
         for (var type : ObjectHistory.Type.values()) {
-            var left = unread.stream().filter(it -> it.type() == type).toList();
+            var left = unreadObjects.stream().filter(it -> it.type() == type).toList();
             if (!left.isEmpty()
                     && 2L * left.size()
-                            >= written.stream().filter(it -> it.type() == type).count()) {
+                            >= writtenObjects.stream().filter(it -> it.type() == type).count()) {
                 return Optional.of(
                         "'%s'%s was written, but no read that could reveal a lost write got a response"
                                 .formatted(
@@ -38,9 +38,9 @@ record ReadCoverage(List<ObjectHistory> written, List<ObjectHistory> unread) {
     }
 
     /// The end of a sentence that says that the check held.
-    String note() {
-        return unread.isEmpty()
+    String successSuffix() {
+        return unreadObjects.isEmpty()
                 ? ""
-                : "; " + Quantity.count(unread.size(), "object") + " never read";
+                : "; " + Quantity.count(unreadObjects.size(), "object") + " never read";
     }
 }

@@ -17,28 +17,28 @@ import java.util.stream.Collectors;
 final class ReadYourWrites {
 
     private final List<Anomaly> anomalies = new ArrayList<>();
-    private long reads;
+    private long checkedReads;
 
     private ReadYourWrites() {}
 
     static HistoryCheckResult check(ClientHistory log) {
         var check = new ReadYourWrites();
-        log.histories(ObjectHistory.Type.REGISTER).forEach(check::register);
+        log.histories(ObjectHistory.Type.REGISTER).forEach(check::checkRegister);
         for (var history : log.histories()) {
             history.asCollection()
                     .filter(it -> it.type() == ObjectHistory.Type.SET)
-                    .ifPresent(check::set);
+                    .ifPresent(check::checkSet);
         }
         return HistoryCheckResult.of(
                 check.anomalies,
-                log.gap()
+                log.incompletenessReason()
                         .or(() ->
                                 Optional.of(
                                                 "no session read what it had written, so nothing"
                                                         + " was checked; a client needs a 'read'")
-                                        .filter(_ -> check.reads == 0)),
+                                        .filter(_ -> check.checkedReads == 0)),
                 "every session saw its own writes (%s)"
-                        .formatted(Quantity.count(check.reads, "read")));
+                        .formatted(Quantity.count(check.checkedReads, "read")));
     }
 
     private static Collection<List<Call>> sessions(ObjectHistory history) {
@@ -50,9 +50,11 @@ final class ReadYourWrites {
                 .values();
     }
 
-    private void set(ObjectHistory history) {
+    private void checkSet(ObjectHistory history) {
         var removed =
-                history.all(Operation.REMOVE).stream().map(Call::item).collect(Collectors.toSet());
+                history.callsOf(Operation.REMOVE).stream()
+                        .map(Call::item)
+                        .collect(Collectors.toSet());
         for (var session : sessions(history)) {
             var adds =
                     session.stream()
@@ -61,9 +63,9 @@ final class ReadYourWrites {
             for (var read : session) {
                 if (read.is(Operation.LIST)) {
                     var items = Set.copyOf(read.items());
-                    compare(read, adds, add -> !items.contains(add.item()));
+                    checkRead(read, adds, add -> !items.contains(add.item()));
                 } else if (read.is(Operation.CONTAINS) && read.observes()) {
-                    compare(
+                    checkRead(
                             read,
                             adds.stream().filter(it -> it.item().equals(read.item())).toList(),
                             _ -> read.result().equals(Call.FALSE));
@@ -74,7 +76,7 @@ final class ReadYourWrites {
 
     /// A read misses a write if all writes of the value that it returns ended before that one
     /// began.
-    private void register(ObjectHistory history) {
+    private void checkRegister(ObjectHistory history) {
         var writers =
                 history.calls().stream()
                         .filter(Call::mutates)
@@ -95,15 +97,15 @@ final class ReadYourWrites {
                                     .mapToInt(Call::end)
                                     .max()
                                     .orElse(-1);
-                    compare(read, writes, write -> written < write.begin());
+                    checkRead(read, writes, write -> written < write.begin());
                 }
             }
         }
     }
 
-    private void compare(Call read, List<Call> writes, Predicate<Call> isMissed) {
+    private void checkRead(Call read, List<Call> writes, Predicate<Call> isMissed) {
         var earlier = writes.reversed().stream().filter(it -> it.end() < read.begin()).toList();
-        reads += earlier.isEmpty() ? 0 : 1;
+        checkedReads += earlier.isEmpty() ? 0 : 1;
         earlier.stream()
                 .filter(isMissed)
                 .findFirst()

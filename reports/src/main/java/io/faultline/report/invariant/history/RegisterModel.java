@@ -34,13 +34,13 @@ final class RegisterModel implements Model<String> {
                         call.isOpen()
                                         && call.is(Operation.WRITE)
                                         && !used.containsKey(call.values().getFirst())
-                                ? call.with(List.of(UNSEEN))
+                                ? call.withArguments(List.of(UNSEEN))
                                 : call)
                 .toList();
     }
 
     @Override
-    public String initial() {
+    public String initialState() {
         return "";
     }
 
@@ -66,17 +66,18 @@ final class RegisterModel implements Model<String> {
     }
 
     @Override
-    public void steps(Position<String> position) {
-        var owed = position.owed();
-        var available = position.available("");
+    public void offerSteps(Position<String> position) {
+        var owed = position.owedCalls();
+        var available = position.availableCalls("");
         for (var pending : available) {
             var call = pending.call();
             boolean isSwap = call.is(Operation.SWAP);
             if (isSwap && !position.state().equals(call.values().getFirst())) {
                 continue;
             }
-            var next = simplest(call.values().getLast(), position.due().call().end());
-            if (pending.equals(position.due())
+            var next =
+                    canonicalValue(call.values().getLast(), position.returningCall().call().end());
+            if (pending.equals(position.returningCall())
                     || isSwap && !call.isOpen()
                     || isWanted(next, owed, available)) {
                 position.step(pending, next);
@@ -100,12 +101,12 @@ final class RegisterModel implements Model<String> {
         return false;
     }
 
-    private String simplest(String value, int now) {
+    private String canonicalValue(String value, int now) {
         return lastUse.getOrDefault(value, -1) < now ? UNSEEN : value;
     }
 
     @Override
-    public UnaryOperator<String> end(Call call, String sample) {
-        return value -> simplest(value, call.end());
+    public UnaryOperator<String> onResponse(Call call, String sample) {
+        return value -> canonicalValue(value, call.end());
     }
 }

@@ -20,13 +20,13 @@ final class Responses {
     private static final Pattern COMMA = Pattern.compile("[\\s,]+");
 
     private final Trace trace;
-    private final Set<String> written = new HashSet<>(); // order does not matter
+    private final Set<String> writtenValues = new HashSet<>(); // order does not matter
     private final boolean hasBrackets;
     private final boolean hasCommas;
-    private final boolean isListed;
+    private final boolean hasAnsweredListCall;
     private final boolean isList;
     private final List<Call> calls = new ArrayList<>();
-    private final List<UnparsedLine> unread = new ArrayList<>();
+    private final List<UnparsedLine> unparsedLines = new ArrayList<>();
 
     Responses(List<Call> reported, Trace trace) {
         this.trace = trace;
@@ -35,12 +35,13 @@ final class Responses {
                     || call.is(Operation.SWAP)
                     || call.is(Operation.ADD)
                     || call.is(Operation.APPEND)) {
-                written.add(call.values().getLast());
+                writtenValues.add(call.values().getLast());
             }
         }
-        hasBrackets = written.stream().anyMatch(value -> value.startsWith("["));
-        hasCommas = written.stream().anyMatch(value -> value.contains(","));
-        isListed = reported.stream().anyMatch(call -> call.is(Operation.LIST) && !call.isOpen());
+        hasBrackets = writtenValues.stream().anyMatch(value -> value.startsWith("["));
+        hasCommas = writtenValues.stream().anyMatch(value -> value.contains(","));
+        hasAnsweredListCall =
+                reported.stream().anyMatch(call -> call.is(Operation.LIST) && !call.isOpen());
         isList = reported.stream().anyMatch(call -> call.is(Operation.APPEND));
         reported.forEach(this::read);
     }
@@ -49,8 +50,8 @@ final class Responses {
         return calls;
     }
 
-    List<UnparsedLine> unread() {
-        return unread;
+    List<UnparsedLine> unparsedLines() {
+        return unparsedLines;
     }
 
     private void read(Call call) {
@@ -61,18 +62,21 @@ final class Responses {
                     "swaps a list; use only read, write and append",
                     "swap " + call.object());
         }
-        if ((call.is(Operation.ADD) && isListed || call.is(Operation.APPEND))
+        if ((call.is(Operation.ADD) && hasAnsweredListCall || call.is(Operation.APPEND))
                 && SPACE.matcher(call.item()).find()) {
             var problem =
                     "adds an item that contains a space; remove the space, because spaces separate"
                             + " the items of a list";
             reject(call, call.begin(), problem, "add " + call.object());
         }
-        var result = call.result().equals("null") && !written.contains("null") ? "" : call.result();
+        var result =
+                call.result().equals("null") && !writtenValues.contains("null")
+                        ? ""
+                        : call.result();
         var flag = result.length() > Call.FALSE.length() ? "" : result.toLowerCase(Locale.ROOT);
         boolean isFlag = flag.equals(Call.TRUE) || flag.equals(Call.FALSE);
         switch (call.operation()) {
-            case READ -> add(call, isList ? items(result) : result);
+            case READ -> add(call, isList ? normaliseItems(result) : result);
             case WRITE, RELEASE, APPEND, TRANSFER -> add(call, "");
             case ADD -> add(call, isFlag ? flag : "");
             case ACQUIRE -> {
@@ -86,31 +90,31 @@ final class Responses {
                 }
                 add(call, isFlag ? flag : "");
             }
-            case LIST, SCAN -> add(call, items(result));
+            case LIST, SCAN -> add(call, normaliseItems(result));
             case BALANCES ->
                     addIf(
-                            ConservedTotal.total(items(result)).isPresent(),
+                            ConservedTotal.total(normaliseItems(result)).isPresent(),
                             call,
-                            items(result),
+                            normaliseItems(result),
                             "must return numbers");
             case TRANSACTION ->
                     addIf(
-                            Transaction.fits(call),
+                            Transaction.hasMatchingResponse(call),
                             call,
                             result,
                             "must return one list in brackets for each read, as in [1 2] []");
             case TAKE -> {
-                if (written.contains(result)) {
+                if (writtenValues.contains(result)) {
                     add(call, result);
                 } else { // nothing, or a batch
-                    List.of(items(result).split(" ")).forEach(item -> add(call, item));
+                    List.of(normaliseItems(result).split(" ")).forEach(item -> add(call, item));
                 }
             }
         }
     }
 
     private void add(Call call, String result) {
-        calls.add(call.returning(call.end(), result));
+        calls.add(call.withResponse(call.end(), result));
     }
 
     /// A call whose response is not understood stays open.
@@ -119,17 +123,17 @@ final class Responses {
             add(call, result);
         } else {
             reject(call, call.end(), problem, "");
-            calls.add(call.opened());
+            calls.add(call.withoutResponse());
         }
     }
 
     private void reject(Call call, int entry, String problem, String invocation) {
         var line = trace.get(entry).what().toString();
-        unread.add(new UnparsedLine(entry, call.client(), line, problem, invocation));
+        unparsedLines.add(new UnparsedLine(entry, call.client(), line, problem, invocation));
     }
 
     /// The items of `a b`, `a,b` or `[a, b]`, separated by single spaces.
-    private String items(String result) {
+    private String normaliseItems(String result) {
         boolean isBracketed = !hasBrackets && result.startsWith("[") && result.endsWith("]");
         return (hasCommas ? SPACE : COMMA)
                 .splitAsStream(isBracketed ? result.substring(1, result.length() - 1) : result)

@@ -9,16 +9,16 @@ import java.util.stream.Collectors;
 /// Classifies the hosts of a run as servers or clients when the client history is extracted. A
 /// server's log may contain lines that look like calls, but they are not part of the history.
 ///
-/// @param named the hosts that the scenario declares to be servers
+/// @param declaredServers the hosts that the scenario declares to be servers
 /// @param hasDeclaredClients whether the scenario declares its clients, so that every program that
 ///   opens a port is a server
-public record Servers(Set<String> named, boolean hasDeclaredClients) {
+public record Servers(Set<String> declaredServers, boolean hasDeclaredClients) {
 
     /// Only the trace tells the servers from the clients.
     public static final Servers UNDECLARED = new Servers(Set.of(), false);
 
     public Servers {
-        named = Set.copyOf(named);
+        declaredServers = Set.copyOf(declaredServers);
     }
 
     /// The servers among some hosts.
@@ -28,10 +28,10 @@ public record Servers(Set<String> named, boolean hasDeclaredClients) {
     /// them to a write, and a program without a port reports calls.
     ///
     /// @param listeners the hosts that opened a port
-    List<ClientLog> among(Collection<ClientLog> hosts, Set<String> listeners) {
+    List<ClientLog> selectServers(Collection<ClientLog> hosts, Set<String> listeners) {
         var written =
                 hosts.stream()
-                        .flatMap(ClientLog::reported)
+                        .flatMap(ClientLog::asReported)
                         .filter(ClientCall::mutates)
                         .map(ClientCall::object)
                         .collect(Collectors.toSet());
@@ -39,15 +39,15 @@ public record Servers(Set<String> named, boolean hasDeclaredClients) {
                 hosts.stream()
                         .anyMatch(it ->
                                 !listeners.contains(it.name())
-                                        && it.reported().findAny().isPresent());
+                                        && it.asReported().findAny().isPresent());
         Predicate<ClientLog> isLog =
                 host ->
                         hasClient
                                 && host.hasOnlyPrefixedLines()
-                                && host.reported().noneMatch(it -> written.contains(it.object()));
+                                && host.asReported().noneMatch(it -> written.contains(it.object()));
         return hosts.stream()
                 .filter(it ->
-                        named.contains(it.name())
+                        declaredServers.contains(it.name())
                                 || listeners.contains(it.name())
                                         && (hasDeclaredClients || isLog.test(it)))
                 .toList();

@@ -32,7 +32,7 @@ record Transaction(Call call, List<Step> steps) {
     }
 
     /// Whether the response has one list for each read.
-    static boolean fits(Call call) {
+    static boolean hasMatchingResponse(Call call) {
         return results(call).size()
                 == parts(call.values().getFirst()).filter(it -> it.startsWith("read ")).count();
     }
@@ -64,7 +64,7 @@ record Transaction(Call call, List<Step> steps) {
     /// The history of each list of a database, as that of a set. In the lists that are read
     /// afterwards, the first read that shows an append acknowledges a transaction without a
     /// response.
-    static List<ObjectHistory> lists(ObjectHistory database) {
+    static List<ObjectHistory> listHistories(ObjectHistory database) {
         var lists = new LinkedHashMap<String, List<Call>>();
         var transactions = database.calls().stream().map(Transaction::of).toList();
         var seen = firstSeen(transactions);
@@ -79,15 +79,15 @@ record Transaction(Call call, List<Step> steps) {
             for (var step : transaction.steps) {
                 var call =
                         known < lastReads.getOrDefault(step.key, 0)
-                                ? transaction.call.returning(known, "")
+                                ? transaction.call.withResponse(known, "")
                                 : transaction.call;
                 var name = "list %s of %s".formatted(step.key, database.object());
                 var items = String.join(" ", step.items);
                 lists.computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(
                                 step.isAppend
-                                        ? call.as(Operation.ADD, name, items, "")
-                                        : call.as(Operation.LIST, name, name, items));
+                                        ? call.asOperation(Operation.ADD, name, items, "")
+                                        : call.asOperation(Operation.LIST, name, name, items));
             }
         }
         return lists.entrySet().stream()

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// @param invocation the operation and its arguments, if the line may be an invocation; else empty
 record UnparsedLine(int entry, String client, String line, String problem, String invocation) {
 
-    private static final int QUOTED = 100;
+    private static final int MAX_QUOTE_LENGTH = 100;
     private static final Pattern SEPARATOR = Pattern.compile("[\\s(),=]+");
     private static final Set<String> READ_ONLY =
             Set.of("read", "list", "contains", "get", "peek", "size", "count", "scan", "balances");
@@ -31,6 +31,6 @@ record UnparsedLine(int entry, String client, String line, String problem, Strin
 
     String describe() {
         return "the line '%s' of %s %s"
-                .formatted(Call.abbreviate(line.strip(), QUOTED), client, problem);
+                .formatted(Call.abbreviate(line.strip(), MAX_QUOTE_LENGTH), client, problem);
     }
 }

@@ -67,26 +67,28 @@ final class Zones {
 
     private Optional<Anomaly> check(Call call) {
         if (call.is(Operation.READ)) {
-            return read(call, call.result());
+            return checkRead(call, call.result());
         }
         if (call.is(Operation.WRITE)) {
-            return join(call, call);
+            return addToCluster(call, call);
         }
         return call.result().equals(Call.TRUE)
-                ? read(call, call.values().getFirst()).or(() -> join(call, call))
+                ? checkRead(call, call.values().getFirst()).or(() -> addToCluster(call, call))
                 : Optional.empty();
     }
 
-    private Optional<Anomaly> read(Call call, String value) {
+    private Optional<Anomaly> checkRead(Call call, String value) {
         var candidates = writers.getOrDefault(value, List.of());
         if (candidates.isEmpty() || candidates.getFirst().begin() > call.end()) {
-            return Optional.of(Anomaly.unwritten(call));
+            return Optional.of(Anomaly.unwrittenValue(call));
         }
-        return candidates.size() == 1 ? join(call, candidates.getFirst()) : Optional.empty();
+        return candidates.size() == 1
+                ? addToCluster(call, candidates.getFirst())
+                : Optional.empty();
     }
 
     /// Adds a call that has just returned to the cluster of a write.
-    private Optional<Anomaly> join(Call call, Call write) {
+    private Optional<Anomaly> addToCluster(Call call, Call write) {
         var cluster = clusters.computeIfAbsent(write, _ -> new Cluster());
         if (cluster.firstToReturn == null) {
             cluster.firstToReturn = call;
@@ -116,7 +118,7 @@ final class Zones {
                         .filter(it -> !it.equals(call) && !it.equals(initial))
                         .distinct()
                         .toList();
-        return Optional.of(Anomaly.unordered(call, involved));
+        return Optional.of(Anomaly.noValidOrder(call, involved));
     }
 
     private void put(int rank, Cluster cluster) {

@@ -67,13 +67,13 @@ class IsolationLevelTest {
         private final class Session {
             private final Map<Integer, String> snapshot = new HashMap<>(committed);
             private final Map<Integer, String> appended = new HashMap<>();
-            private final Set<Integer> guarded = new HashSet<>();
+            private final Set<Integer> guardedKeys = new HashSet<>();
             private final List<String> steps = new ArrayList<>();
             private final StringBuilder results = new StringBuilder();
 
             void step() {
                 int key = random.nextInt(KEYS);
-                if (level == IsolationLevel.READ_COMMITTED && !guarded.contains(key)) {
+                if (level == IsolationLevel.READ_COMMITTED && !guardedKeys.contains(key)) {
                     snapshot.put(key, committed.getOrDefault(key, ""));
                 }
                 boolean appends = random.nextInt(3) == 0;
@@ -89,7 +89,7 @@ class IsolationLevelTest {
                                     + "]");
                 }
                 if (appends || level.compareTo(IsolationLevel.SERIALIZABLE) >= 0) {
-                    guarded.add(key);
+                    guardedKeys.add(key);
                 }
             }
 
@@ -99,7 +99,7 @@ class IsolationLevelTest {
                 // A read-only transaction is serializable at its snapshot, however old that is.
                 boolean commits =
                         level == IsolationLevel.SERIALIZABLE && appended.isEmpty()
-                                || guarded.stream()
+                                || guardedKeys.stream()
                                         .allMatch(key ->
                                                 snapshot.getOrDefault(key, "")
                                                         .equals(committed.getOrDefault(key, "")));

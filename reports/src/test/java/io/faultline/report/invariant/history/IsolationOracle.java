@@ -68,9 +68,9 @@ record IsolationOracle(IsolationLevel level) {
     private static boolean hasDiverged(Attempt attempt, State latest) {
         for (var step : attempt.steps()) {
             var list = latest.list(step.key());
-            int common = Math.min(list.size(), step.seen().size());
+            int common = Math.min(list.size(), step.readResult().size());
             if (attempt.answer() == Answer.COMMITTED
-                    && !list.subList(0, common).equals(step.seen().subList(0, common))) {
+                    && !list.subList(0, common).equals(step.readResult().subList(0, common))) {
                 return true;
             }
         }
@@ -82,10 +82,13 @@ record IsolationOracle(IsolationLevel level) {
         return switch (level) {
             case READ_COMMITTED -> readsCommitted(next, states);
             case SNAPSHOT_ISOLATION ->
-                    states.stream().anyMatch(it -> reads(next, it) && !conflicts(next, it, latest));
-            case SERIALIZABLE -> reads(next, latest);
+                    states.stream()
+                            .anyMatch(it ->
+                                    readsMatchSnapshot(next, it) && !conflicts(next, it, latest));
+            case SERIALIZABLE -> readsMatchSnapshot(next, latest);
             case STRICT_SERIALIZABLE ->
-                    reads(next, latest) && left.stream().noneMatch(it -> returnedBefore(it, next));
+                    readsMatchSnapshot(next, latest)
+                            && left.stream().noneMatch(it -> returnedBefore(it, next));
         };
     }
 
@@ -98,9 +101,9 @@ record IsolationOracle(IsolationLevel level) {
                 .anyMatch(it -> !snapshot.list(it.key()).equals(latest.list(it.key())));
     }
 
-    private static boolean reads(Attempt attempt, State snapshot) {
+    private static boolean readsMatchSnapshot(Attempt attempt, State snapshot) {
         return IntStream.range(0, attempt.steps().size())
-                .allMatch(step -> fits(attempt, step, snapshot));
+                .allMatch(step -> stepMatchesSnapshot(attempt, step, snapshot));
     }
 
     /// Each read has its own snapshot. An append locks its list until the commit.
@@ -112,19 +115,20 @@ record IsolationOracle(IsolationLevel level) {
             var snapshots = locked.contains(step.key()) ? List.of(states.getLast()) : states;
             if (!step.isRead()) {
                 locked.add(step.key());
-            } else if (snapshots.stream().noneMatch(it -> fits(attempt, position, it))) {
+            } else if (snapshots.stream()
+                    .noneMatch(it -> stepMatchesSnapshot(attempt, position, it))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean fits(Attempt attempt, int position, State snapshot) {
+    private static boolean stepMatchesSnapshot(Attempt attempt, int position, State snapshot) {
         var step = attempt.steps().get(position);
         return !step.isRead()
                 || attempt.answer() == Answer.UNKNOWN
                 || snapshot.after(attempt.steps().subList(0, position))
                         .list(step.key())
-                        .equals(step.seen());
+                        .equals(step.readResult());
     }
 }

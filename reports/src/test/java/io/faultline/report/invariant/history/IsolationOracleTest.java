@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
 @Tag("mutants")
 class IsolationOracleTest {
 
-    private static final boolean PRECISE = Boolean.getBoolean("validation");
-    private static final int HISTORIES = Integer.getInteger("histories", PRECISE ? 30_000 : 2_000);
+    private static final boolean IS_VALIDATION_RUN = Boolean.getBoolean("validation");
+    private static final int HISTORIES =
+            Integer.getInteger("histories", IS_VALIDATION_RUN ? 30_000 : 2_000);
 
     /// The behaviours take turns, and one history in three has a mutated read.
     private static TransactionHistory history(int seed) {
@@ -53,7 +54,7 @@ class IsolationOracleTest {
             fullyRead += !isValid && history.isFullyRead() ? 1 : 0;
         }
         var missedFullyRead = missed.stream().filter(TransactionHistory::isFullyRead).toList();
-        if (PRECISE) {
+        if (IS_VALIDATION_RUN) {
             System.out.printf(
                     "%s: %d valid, %d false alarms; %d invalid, %d missed; %d invalid and fully"
                             + " read, %d missed%n",
@@ -65,18 +66,18 @@ class IsolationOracleTest {
                     fullyRead,
                     missedFullyRead.size());
         }
-        assertThat(first(falseAlarms)).as("false alarms").isEmpty();
-        assertThat(first(missedFullyRead)).as("missed, with every append read").isEmpty();
+        assertThat(firstFew(falseAlarms)).as("false alarms").isEmpty();
+        assertThat(firstFew(missedFullyRead)).as("missed, with every append read").isEmpty();
         // Snapshot isolation may depend on the order of unread appends, which is not searched.
         assertThat(missed.size())
-                .as("missed, such as %s", first(missed))
+                .as("missed, such as %s", firstFew(missed))
                 .isLessThanOrEqualTo(
                         level == IsolationLevel.SNAPSHOT_ISOLATION ? invalid / 5_000 : 0);
         assertThat(invalid).isBetween(HISTORIES / 5, HISTORIES * 4 / 5);
         assertThat(fullyRead).isBetween(invalid / 5, invalid * 4 / 5);
     }
 
-    private static List<TransactionHistory> first(List<TransactionHistory> histories) {
+    private static List<TransactionHistory> firstFew(List<TransactionHistory> histories) {
         return histories.subList(0, Math.min(3, histories.size()));
     }
 

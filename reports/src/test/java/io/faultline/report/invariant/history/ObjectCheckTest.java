@@ -58,9 +58,9 @@ class ObjectCheckTest {
             var alike = calls.stream().filter(it -> it.is(call.operation())).toList();
             var other = alike.get(random.nextInt(alike.size()));
             if (history.type() == Type.LOCK) {
-                calls.set(index, call.with(other.values()));
+                calls.set(index, call.withArguments(other.values()));
             } else if (!call.isOpen()) {
-                calls.set(index, call.returning(call.end(), other.result()));
+                calls.set(index, call.withResponse(call.end(), other.result()));
             }
         }
         return new ObjectHistory(history.object(), history.type(), calls);

@@ -39,13 +39,13 @@ final class RandomDatabase {
     }
 
     /// The time between two commits.
-    private static final int TICK = 100;
+    private static final int COMMIT_INTERVAL = 100;
 
     private final Behaviour behaviour;
     private final Random random;
     private final int keys;
     private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
-    private final Set<Integer> times = new HashSet<>();
+    private final Set<Integer> usedTimes = new HashSet<>();
     private int items;
 
     RandomDatabase(Behaviour behaviour, Random random) {
@@ -59,12 +59,14 @@ final class RandomDatabase {
         var attempts = new ArrayList<Attempt>();
         int count = 2 + random.nextInt(6);
         for (int i = 0; i < count; i++) {
-            attempts.add(attempt((i + 3) * TICK));
+            attempts.add(attempt((i + 3) * COMMIT_INTERVAL));
         }
         if (random.nextBoolean()) {
             var reads = IntStream.range(0, keys).mapToObj(key -> new Step(key, 0)).toList();
-            reads.forEach(it -> it.seen().addAll(states.getLast().list(it.key())));
-            attempts.add(new Attempt(reads, Answer.COMMITTED, 20 * TICK, 21 * TICK));
+            reads.forEach(it -> it.readResult().addAll(states.getLast().list(it.key())));
+            attempts.add(
+                    new Attempt(
+                            reads, Answer.COMMITTED, 20 * COMMIT_INTERVAL, 21 * COMMIT_INTERVAL));
         }
         return new TransactionHistory(attempts);
     }
@@ -75,13 +77,13 @@ final class RandomDatabase {
         if (reads.isEmpty()) {
             return;
         }
-        var read = any(reads);
-        var seen = read.seen();
+        var read = pickRandom(reads);
+        var seen = read.readResult();
         switch (random.nextInt(seen.isEmpty() ? 2 : 5)) {
             case 0 -> seen.add(random.nextInt(seen.size() + 1), 1 + random.nextInt(items + 1));
             case 1 -> {
                 seen.clear();
-                seen.addAll(any(states).list(read.key()));
+                seen.addAll(pickRandom(states).list(read.key()));
             }
             case 2 -> seen.remove(random.nextInt(seen.size()));
             case 3 -> seen.removeLast();
@@ -101,8 +103,8 @@ final class RandomDatabase {
         var latest = states.getLast();
         var snapshot =
                 switch (behaviour) {
-                    case SNAPSHOTS, UNCHECKED_SNAPSHOTS, OVERWRITES -> any(states);
-                    case LAGGING_REPLICA -> appends.isEmpty() ? any(states) : latest;
+                    case SNAPSHOTS, UNCHECKED_SNAPSHOTS, OVERWRITES -> pickRandom(states);
+                    case LAGGING_REPLICA -> appends.isEmpty() ? pickRandom(states) : latest;
                     default -> latest;
                 };
         read(steps, snapshot);
@@ -121,12 +123,13 @@ final class RandomDatabase {
         if (commits || behaviour == Behaviour.NO_ROLLBACK) {
             states.add((behaviour == Behaviour.OVERWRITES ? snapshot : latest).after(appends));
         }
-        int begin = time(commit - 2 * TICK, commit);
+        int begin = unusedTime(commit - 2 * COMMIT_INTERVAL, commit);
         if (isUnknown) { // The client may give up before the commit.
-            return new Attempt(steps, Answer.UNKNOWN, begin, time(begin, commit + TICK));
+            return new Attempt(
+                    steps, Answer.UNKNOWN, begin, unusedTime(begin, commit + COMMIT_INTERVAL));
         }
         var answer = commits ? Answer.COMMITTED : Answer.REFUSED;
-        return new Attempt(steps, answer, begin, time(commit, commit + TICK));
+        return new Attempt(steps, answer, begin, unusedTime(commit, commit + COMMIT_INTERVAL));
     }
 
     private void read(List<Step> steps, State snapshot) {
@@ -138,20 +141,20 @@ final class RandomDatabase {
                         before.stream().anyMatch(it -> !it.isRead() && it.key() == step.key());
                 var state =
                         behaviour == Behaviour.READS_COMMITTED && !isLocked
-                                ? any(states)
+                                ? pickRandom(states)
                                 : snapshot;
-                step.seen().addAll(state.after(before).list(step.key()));
+                step.readResult().addAll(state.after(before).list(step.key()));
             }
         }
     }
 
     /// An unused time within a range.
-    private int time(int from, int to) {
+    private int unusedTime(int from, int to) {
         int time = random.nextInt(from, to);
-        return times.add(time) ? time : time(from, to);
+        return usedTimes.add(time) ? time : unusedTime(from, to);
     }
 
-    private <T> T any(List<T> choices) {
+    private <T> T pickRandom(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record Specification(Type type) {
 
     /// The value of a register, the holder of a lock, or the items of a collection.
-    List<String> initial() {
+    List<String> initialState() {
         return type == Type.REGISTER || type == Type.LIST ? List.of("") : List.of();
     }
 
@@ -21,7 +21,7 @@ record Specification(Type type) {
     record Step(String result, List<String> state) {}
 
     /// Empty if the call blocks.
-    List<Step> steps(List<String> state, Operation operation, List<String> values) {
+    List<Step> possibleSteps(List<String> state, Operation operation, List<String> values) {
         var value = values.isEmpty() ? "" : values.getFirst();
         boolean has = state.contains(value);
         return switch (operation) {
@@ -58,10 +58,10 @@ record Specification(Type type) {
     }
 
     boolean isLinearizable(List<Call> calls) {
-        return order(calls, initial()).isPresent();
+        return findLinearization(calls, initialState()).isPresent();
     }
 
-    private Optional<List<String>> order(List<Call> left, List<String> state) {
+    private Optional<List<String>> findLinearization(List<Call> left, List<String> state) {
         int deadline = left.stream().mapToInt(Call::end).min().orElse(Call.NEVER);
         if (deadline == Call.NEVER) {
             return Optional.of(state);
@@ -72,10 +72,10 @@ record Specification(Type type) {
             }
             var rest = new ArrayList<>(left);
             rest.remove(call);
-            for (var step : steps(state, call.operation(), call.values())) {
+            for (var step : possibleSteps(state, call.operation(), call.values())) {
                 var end =
-                        fits(call, step.result())
-                                ? order(rest, step.state())
+                        matchesResult(call, step.result())
+                                ? findLinearization(rest, step.state())
                                 : Optional.<List<String>>empty();
                 if (end.isPresent()) {
                     return end;
@@ -85,7 +85,7 @@ record Specification(Type type) {
         return Optional.empty();
     }
 
-    private static boolean fits(Call call, String result) {
+    private static boolean matchesResult(Call call, String result) {
         boolean isOptional = result.equals("true") || result.equals("false");
         return call.isOpen()
                 || call.result().equals(result)

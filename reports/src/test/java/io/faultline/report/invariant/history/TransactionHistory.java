@@ -15,8 +15,8 @@ record TransactionHistory(List<Attempt> attempts) {
     }
 
     /// @param item 0 for a read
-    /// @param seen the result of a read
-    record Step(int key, int item, List<Integer> seen) {
+    /// @param readResult the result of a read
+    record Step(int key, int item, List<Integer> readResult) {
 
         Step(int key, int item) {
             this(key, item, new ArrayList<>());
@@ -55,7 +55,8 @@ record TransactionHistory(List<Attempt> attempts) {
 
     /// Whether reads show all appends of each transaction that was acknowledged or partly read.
     boolean isFullyRead() {
-        var seen = reads().stream().flatMap(it -> it.seen.stream()).collect(Collectors.toSet());
+        var seen =
+                reads().stream().flatMap(it -> it.readResult.stream()).collect(Collectors.toSet());
         return attempts.stream()
                 .allMatch(attempt -> {
                     var items = attempt.appends().stream().map(Step::item).toList();
@@ -72,7 +73,7 @@ record TransactionHistory(List<Attempt> attempts) {
         for (var attempt : attempts) {
             var call = "call " + attempt.begin;
             var steps = attempt.steps.stream().map(Step::toString).toList();
-            var results = attempt.reads().stream().map(it -> " " + it.seen).toList();
+            var results = attempt.reads().stream().map(it -> " " + it.readResult).toList();
             lines.put(attempt.begin, call + ": transaction d " + String.join(", ", steps));
             lines.put(
                     attempt.end,

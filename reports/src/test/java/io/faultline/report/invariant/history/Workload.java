@@ -46,18 +46,18 @@ enum Workload {
     OVERWRITTEN_LIST(Type.LIST, true, List.of(READ, READ, APPEND, APPEND, WRITE));
 
     private final Type type;
-    private final boolean repeats;
+    private final boolean repeatsValues;
     private final List<Operation> operations;
 
-    Workload(Type type, boolean repeats, List<Operation> operations) {
+    Workload(Type type, boolean repeatsValues, List<Operation> operations) {
         this.type = type;
-        this.repeats = repeats;
+        this.repeatsValues = repeatsValues;
         this.operations = operations;
     }
 
-    /// @param values how many different values there are, if they repeat
-    /// @param timeouts the fraction of calls that stay open; half of these take effect
-    record Size(int clients, int calls, int values, double timeouts) {}
+    /// @param distinctValues how many different values there are, if they repeat
+    /// @param timeoutFraction the fraction of calls that stay open; half of these take effect
+    record Size(int clients, int calls, int distinctValues, double timeoutFraction) {}
 
     Type type() {
         return type;
@@ -74,7 +74,7 @@ enum Workload {
         private final List<Call> calls = new ArrayList<>();
         private final int[] current;
         private final String[] results;
-        private List<String> state = specification.initial();
+        private List<String> state = specification.initialState();
         private int clock;
 
         Generator(Size size, Random random) {
@@ -114,7 +114,7 @@ enum Workload {
                     switch (operation) {
                         case READ, TAKE -> List.<String>of();
                         case ACQUIRE, RELEASE, LIST -> List.of(name);
-                        case SWAP -> List.of(repeats ? value() : state.getFirst(), value());
+                        case SWAP -> List.of(repeatsValues ? value() : state.getFirst(), value());
                         default -> List.of(value());
                     };
             current[client] = calls.size();
@@ -131,17 +131,17 @@ enum Workload {
         }
 
         private String value() {
-            return "v" + (repeats ? random.nextInt(size.values()) : calls.size());
+            return "v" + (repeatsValues ? random.nextInt(size.distinctValues()) : calls.size());
         }
 
         private void apply(int client) {
             var call = calls.get(current[client]);
-            var steps = specification.steps(state, call.operation(), call.values());
+            var steps = specification.possibleSteps(state, call.operation(), call.values());
             if (steps.isEmpty()) {
                 return;
             }
             var step = steps.get(random.nextInt(steps.size()));
-            boolean timesOut = random.nextDouble() < size.timeouts();
+            boolean timesOut = random.nextDouble() < size.timeoutFraction();
             if (!timesOut || random.nextBoolean()) {
                 state = step.state();
             }
@@ -156,7 +156,7 @@ enum Workload {
             var call = calls.get(current[client]);
             boolean isSilent =
                     (call.is(ADD) || call.is(REMOVE) || call.is(SWAP)) && random.nextInt(5) == 0;
-            calls.set(current[client], call.returning(clock++, isSilent ? "" : results[client]));
+            calls.set(current[client], call.withResponse(clock++, isSilent ? "" : results[client]));
             current[client] = -1;
             results[client] = null;
         }

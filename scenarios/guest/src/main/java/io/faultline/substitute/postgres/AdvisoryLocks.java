@@ -9,28 +9,29 @@ final class AdvisoryLocks {
 
     private record Held(SqlSession session, List<Long> key, boolean endsWithTransaction) {}
 
-    private final List<Held> held = new ArrayList<>();
+    private final List<Held> heldLocks = new ArrayList<>();
 
     boolean tryAcquire(SqlSession session, List<Long> key, boolean endsWithTransaction) {
         if (endsWithTransaction && session.transaction().hasSavepoints()) {
             throw SqlError.unsupported("transaction-level advisory locks after a savepoint");
         }
-        return held.stream().noneMatch(it -> it.key.equals(key) && it.session != session)
-                && held.add(new Held(session, key, endsWithTransaction));
+        return heldLocks.stream().noneMatch(it -> it.key.equals(key) && it.session != session)
+                && heldLocks.add(new Held(session, key, endsWithTransaction));
     }
 
     void acquire(SqlSession session, List<Long> key, boolean endsWithTransaction) {
         if (!tryAcquire(session, key, endsWithTransaction)) {
             throw new Blocked(other ->
-                    held.stream().anyMatch(it -> it.key.equals(key) && it.session == other));
+                    heldLocks.stream().anyMatch(it -> it.key.equals(key) && it.session == other));
         }
     }
 
     boolean release(SqlSession session, List<Long> key) {
-        return held.remove(new Held(session, key, false));
+        return heldLocks.remove(new Held(session, key, false));
     }
 
     void releaseAll(SqlSession session, boolean endsWithTransaction) {
-        held.removeIf(it -> it.session == session && it.endsWithTransaction == endsWithTransaction);
+        heldLocks.removeIf(
+                it -> it.session == session && it.endsWithTransaction == endsWithTransaction);
     }
 }

@@ -35,7 +35,7 @@ final class BinaryFormat {
 
     private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
     private static final BigInteger NUMERIC_BASE = BigInteger.valueOf(10_000);
-    private static final int NEGATIVE = 0x4000;
+    private static final int NUMERIC_NEGATIVE_SIGN = 0x4000;
 
     private BinaryFormat() {}
 
@@ -50,7 +50,8 @@ final class BinaryFormat {
                 out.int32(elements.length).int32(1);
             }
             for (var element : elements) {
-                out.field(element == ValueNull.INSTANCE ? null : write(element, type, session));
+                out.lengthPrefixed(
+                        element == ValueNull.INSTANCE ? null : write(element, type, session));
             }
             return out.toBytes();
         }
@@ -104,7 +105,7 @@ final class BinaryFormat {
         }
         out.int16(digits.size())
                 .int16(weight)
-                .int16(number.signum() < 0 ? NEGATIVE : 0)
+                .int16(number.signum() < 0 ? NUMERIC_NEGATIVE_SIGN : 0)
                 .int16(scale);
         digits.forEach(out::int16);
     }
@@ -123,9 +124,10 @@ final class BinaryFormat {
             case NUMERIC -> ValueNumeric.getAnyScale(readNumeric(in));
             case DATE -> JSR310Utils.localDateToValue(EPOCH.toLocalDate().plusDays(in.getInt()));
             case TIME -> JSR310Utils.localTimeToValue(LocalTime.ofNanoOfDay(in.getLong() * 1000));
-            case TIMESTAMP -> JSR310Utils.localDateTimeToValue(EPOCH.plus(micros(in)));
+            case TIMESTAMP -> JSR310Utils.localDateTimeToValue(EPOCH.plus(readMicros(in)));
             case TIMESTAMPTZ ->
-                    JSR310Utils.instantToValue(EPOCH.toInstant(ZoneOffset.UTC).plus(micros(in)));
+                    JSR310Utils.instantToValue(
+                            EPOCH.toInstant(ZoneOffset.UTC).plus(readMicros(in)));
             case TEXT, VARCHAR, BPCHAR, JSON ->
                     ValueVarchar.get(new String(bytes, StandardCharsets.UTF_8), session);
             case JSONB, INTERVAL ->
@@ -148,7 +150,7 @@ final class BinaryFormat {
         return ValueArray.get(elements, session);
     }
 
-    private static Duration micros(ByteBuffer in) {
+    private static Duration readMicros(ByteBuffer in) {
         return Duration.of(in.getLong(), ChronoUnit.MICROS);
     }
 
@@ -157,7 +159,7 @@ final class BinaryFormat {
         int weight = in.getShort();
         int sign = in.getShort();
         int scale = in.getShort();
-        if (sign != 0 && sign != NEGATIVE) {
+        if (sign != 0 && sign != NUMERIC_NEGATIVE_SIGN) {
             throw SqlError.unsupported("numeric values that are not finite");
         }
         var unscaled = BigInteger.ZERO;

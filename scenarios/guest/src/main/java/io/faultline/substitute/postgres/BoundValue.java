@@ -21,7 +21,7 @@ record BoundValue(Value value, String type) {
 
     /// @param bytes null for SQL's null
     static BoundValue decode(byte[] bytes, int oid, boolean isBinary, CastDataProvider session) {
-        var type = PgType.withOid(oid).orElse(PgType.TEXT);
+        var type = PgType.fromOid(oid).orElse(PgType.TEXT);
         boolean isArray = oid == type.arrayOid();
         Value value;
         if (bytes == null) {
@@ -42,16 +42,16 @@ record BoundValue(Value value, String type) {
                             : TextFormat.read(text, type, session);
         }
         if (isArray) {
-            return new BoundValue(value, type.h2() + " ARRAY");
+            return new BoundValue(value, type.h2Name() + " ARRAY");
         }
         if (value instanceof ValueNumeric number) {
             return new BoundValue(value, "NUMERIC(1000, " + number.getBigDecimal().scale() + ")");
         }
-        return new BoundValue(value, type == PgType.TEXT ? "" : type.h2());
+        return new BoundValue(value, type == PgType.TEXT ? "" : type.h2Name());
     }
 
     /// Adapts an untyped value to the type that the statement expects.
-    Value as(TypeInfo expected) {
+    Value coerceTo(TypeInfo expected) {
         if (type.isEmpty() && value instanceof ValueVarchar) {
             return switch (expected.getValueType()) {
                 case Value.DATE, Value.TIME, Value.TIMESTAMP ->

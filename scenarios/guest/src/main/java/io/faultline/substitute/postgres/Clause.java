@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 record Clause(List<SqlToken> tokens) {
 
     /// The keywords that can follow a table instead of an alias.
-    private static final Set<String> AFTER_TABLE =
+    private static final Set<String> KEYWORDS_AFTER_TABLE =
             Set.of(
                     ("cross default except fetch for full group having inner intersect join left"
                          + " limit natural offset on order overriding returning right select set"
@@ -39,7 +39,7 @@ record Clause(List<SqlToken> tokens) {
     }
 
     /// Whether these keywords begin at an index.
-    boolean has(int index, String... words) {
+    boolean matchesAt(int index, String... words) {
         for (int i = 0; i < words.length; i++) {
             if (!get(index + i).is(words[i])) {
                 return false;
@@ -50,13 +50,13 @@ record Clause(List<SqlToken> tokens) {
 
     /// The index after these keywords if they are there, and otherwise the same index.
     int skip(int index, String... words) {
-        return has(index, words) ? index + words.length : index;
+        return matchesAt(index, words) ? index + words.length : index;
     }
 
     /// Where these keywords begin; the size if nowhere.
     int find(String... words) {
         int at = 0;
-        while (at < size() && !has(at, words)) {
+        while (at < size() && !matchesAt(at, words)) {
             at++;
         }
         return at;
@@ -80,7 +80,7 @@ record Clause(List<SqlToken> tokens) {
         return new Clause(tokens.subList(Math.min(from, end), end));
     }
 
-    Clause from(int index) {
+    Clause sliceFrom(int index) {
         return slice(index, size());
     }
 
@@ -88,7 +88,7 @@ record Clause(List<SqlToken> tokens) {
     Clause replace(int from, int to, SqlToken... others) {
         var all = new ArrayList<>(slice(0, from).tokens);
         all.addAll(List.of(others));
-        all.addAll(from(to).tokens);
+        all.addAll(sliceFrom(to).tokens);
         return new Clause(all);
     }
 
@@ -133,11 +133,12 @@ record Clause(List<SqlToken> tokens) {
     boolean hasAlias(int index) {
         var token = get(index);
         return token.type() == SqlToken.Type.QUOTED
-                || token.type() == SqlToken.Type.WORD && !AFTER_TABLE.contains(token.text());
+                || token.type() == SqlToken.Type.WORD
+                        && !KEYWORDS_AFTER_TABLE.contains(token.text());
     }
 
     TableName tableAt(int index) {
-        boolean isQualified = has(index + 1, ".");
+        boolean isQualified = matchesAt(index + 1, ".");
         int at = isQualified ? index + 2 : index;
         var name = get(at).text();
         int alias = hasAlias(at + 1) ? skip(at + 1, "as") : at;

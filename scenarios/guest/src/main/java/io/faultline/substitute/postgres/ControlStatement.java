@@ -20,34 +20,35 @@ record ControlStatement(SqlSession session, Clause statement) {
     }
 
     List<Field> describe() {
-        return statement.has(0, "show")
-                ? List.of(new Field(parameter(1, statement.size()), TypeInfo.TYPE_VARCHAR))
+        return statement.matchesAt(0, "show")
+                ? List.of(new Field(parameterName(1, statement.size()), TypeInfo.TYPE_VARCHAR))
                 : List.of();
     }
 
     StatementResult execute() {
         var command = statement.get(0).text();
         if (command.equals("show")) {
-            var value = ValueVarchar.get(session.settings().show(parameter(1, statement.size())));
+            var value =
+                    ValueVarchar.get(session.settings().show(parameterName(1, statement.size())));
             return new StatementResult(describe(), List.<Value[]>of(new Value[] {value}), "SHOW");
         }
         if (endsTransaction(statement)) {
-            return StatementResult.of(end());
+            return StatementResult.of(commitOrRollback());
         }
         var last = statement.get(statement.size() - 1).text();
         switch (command) {
             case "begin", "start" -> {
                 session.begin();
-                setModes("", true);
+                setTransactionModes("", true);
             }
-            case "savepoint" -> inBlock().savepoint(last);
-            case "release" -> inBlock().transaction().release(last);
-            case "set" -> set();
+            case "savepoint" -> requireTransactionBlock().savepoint(last);
+            case "release" -> requireTransactionBlock().transaction().releaseSavepoint(last);
+            case "set" -> executeSet();
             case "reset" -> {
                 if (last.equals("all")) {
                     session.settings().resetAll();
                 } else {
-                    session.settings().set(parameter(1, statement.size()), null, false);
+                    session.settings().set(parameterName(1, statement.size()), null, false);
                 }
             }
             case "analyze", "vacuum", "grant", "revoke" -> {
@@ -59,21 +60,21 @@ record ControlStatement(SqlSession session, Clause statement) {
                 command.equals("start") ? "START TRANSACTION" : command.toUpperCase(Locale.ROOT));
     }
 
-    private SqlSession inBlock() {
+    private SqlSession requireTransactionBlock() {
         if (!session.isInBlock()) {
             throw new SqlError("25P01", "savepoints can only be used in transaction blocks");
         }
         return session;
     }
 
-    private String end() {
+    private String commitOrRollback() {
         if (statement.contains("prepared") || statement.contains("and", "chain")) {
             throw SqlError.unsupported("prepared and chained transactions");
         }
         if (statement.contains("to")) {
-            inBlock().rollbackTo(statement.get(statement.size() - 1).text());
+            requireTransactionBlock().rollbackTo(statement.get(statement.size() - 1).text());
         } else if (!session.hasFailed()
-                && (statement.has(0, "commit") || statement.has(0, "end"))) {
+                && (statement.matchesAt(0, "commit") || statement.matchesAt(0, "end"))) {
             session.commit();
             return "COMMIT";
         } else {
@@ -82,18 +83,18 @@ record ControlStatement(SqlSession session, Clause statement) {
         return "ROLLBACK";
     }
 
-    private void set() {
-        boolean isLocal = statement.has(1, "local");
+    private void executeSet() {
+        boolean isLocal = statement.matchesAt(1, "local");
         int at = isLocal ? 2 : statement.skip(1, "session");
-        if (statement.has(at, "transaction") && !statement.contains("snapshot")) {
-            setModes("", true);
-        } else if (statement.has(at, "characteristics")) {
-            setModes("default_", false);
+        if (statement.matchesAt(at, "transaction") && !statement.contains("snapshot")) {
+            setTransactionModes("", true);
+        } else if (statement.matchesAt(at, "characteristics")) {
+            setTransactionModes("default_", false);
         } else {
             int assignment = statement.findAny("to", "=");
             int end = assignment < statement.size() ? assignment : statement.size() - 1;
-            var name = parameter(at, end);
-            var values = statement.from(assignment < statement.size() ? end + 1 : end);
+            var name = parameterName(at, end);
+            var values = statement.sliceFrom(assignment < statement.size() ? end + 1 : end);
             var value =
                     values.split(",").stream()
                             .map(it ->
@@ -101,15 +102,15 @@ record ControlStatement(SqlSession session, Clause statement) {
                                             ? Dialect.quoted(it.get(0).text())
                                             : text(it))
                             .collect(Collectors.joining(", "));
-            session.settings().set(name, values.has(0, "default") ? null : value, isLocal);
+            session.settings().set(name, values.matchesAt(0, "default") ? null : value, isLocal);
         }
     }
 
-    private void setModes(String prefix, boolean isLocal) {
+    private void setTransactionModes(String prefix, boolean isLocal) {
         int level = statement.find("isolation", "level") + 2;
         if (level < statement.size()) {
             var name =
-                    statement.has(level, "serializable")
+                    statement.matchesAt(level, "serializable")
                             ? "serializable"
                             : statement.get(level).text() + " " + statement.get(level + 1).text();
             if (isLocal
@@ -129,7 +130,7 @@ record ControlStatement(SqlSession session, Clause statement) {
         }
     }
 
-    private String parameter(int from, int to) {
+    private String parameterName(int from, int to) {
         var name = text(statement.slice(from, to));
         return switch (name) {
             case "transactionisolationlevel" -> SessionSettings.ISOLATION;

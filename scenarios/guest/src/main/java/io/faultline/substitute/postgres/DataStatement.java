@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /// CONFLICT` and `RETURNING`. After a lock wait, the statement is attempted again.
 final class DataStatement {
 
-    private static final Pattern ADVISORY = Pattern.compile("pg_(try_)?advisory_");
+    private static final Pattern ADVISORY_LOCK_FUNCTION = Pattern.compile("pg_(try_)?advisory_");
 
     private final SqlSession session;
     private final Clause statement;
@@ -26,7 +26,7 @@ final class DataStatement {
     private final String command;
 
     /// The statement to repeat after a lock wait; null before the first attempt.
-    private Clause repetition;
+    private Clause retryStatement;
 
     DataStatement(SqlSession session, Clause statement, List<BoundValue> parameters) {
         this.session = session;
@@ -40,15 +40,16 @@ final class DataStatement {
     /// that is used once is inlined.
     private static Clause withInlinedQuery(Clause statement) {
         int body = statement.skip(3, "materialized");
-        if (!statement.has(0, "with")
-                || !statement.has(2, "as")
+        if (!statement.matchesAt(0, "with")
+                || !statement.matchesAt(2, "as")
                 || List.of("update", "delete", "insert").stream()
                         .noneMatch(statement.get(body + 1)::is)) {
             return statement;
         }
         var uses = new ArrayList<SqlToken>();
-        var inlined = inline(statement.from(body + 1), statement.get(1), statement.get(body), uses);
-        if (uses.size() != 1 || !statement.get(body).inner().has(0, "select")) {
+        var inlined =
+                inline(statement.sliceFrom(body + 1), statement.get(1), statement.get(body), uses);
+        if (uses.size() != 1 || !statement.get(body).inner().matchesAt(0, "select")) {
             throw SqlError.unsupported("this form of WITH");
         }
         return inlined;
@@ -59,7 +60,8 @@ final class DataStatement {
         var tokens = new ArrayList<SqlToken>();
         for (int i = 0; i < clause.size(); i++) {
             var token = clause.get(i);
-            if (token.equals(name) && (clause.has(i - 1, "from") || clause.has(i - 1, "join"))) {
+            if (token.equals(name)
+                    && (clause.matchesAt(i - 1, "from") || clause.matchesAt(i - 1, "join"))) {
                 uses.add(token);
                 tokens.addAll(clause.hasAlias(i + 1) ? List.of(query) : List.of(query, name));
             } else {
@@ -76,7 +78,7 @@ final class DataStatement {
         return !Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE").contains(command);
     }
 
-    private TableName target() {
+    private TableName targetTable() {
         return statement.tableAt(command.equals("UPDATE") ? 1 : 2);
     }
 
@@ -88,31 +90,34 @@ final class DataStatement {
                 queries.add(token);
             }
         });
-        return command.equals("INSERT") && queries.isEmpty() ? Set.of(target().name()) : Set.of();
+        return command.equals("INSERT") && queries.isEmpty()
+                ? Set.of(targetTable().name())
+                : Set.of();
     }
 
     List<Field> describe() {
         if (isQuery()) {
-            return session.h2().describe(query(false), parameters);
+            return session.h2().describe(translateQuery(false), parameters);
         }
         if (!statement.contains("returning")) {
             return List.of();
         }
-        var target = target();
+        var target = targetTable();
         var table = session.h2().table(target.schema(), target.name()).getSQL(0);
-        return session.h2().describe(returning(table), parameters);
+        return session.h2().describe(returningQuery(table), parameters);
     }
 
-    private String query(boolean isExecuted) {
+    private String translateQuery(boolean isExecuted) {
         return new DriverMetadata(dialect)
                 .translate(statement)
-                .orElseGet(
-                        () -> dialect.translate(new RowLocks(dialect, isExecuted).take(statement)));
+                .orElseGet(() ->
+                        dialect.translate(
+                                new RowLocks(dialect, isExecuted).lockAndStripClauses(statement)));
     }
 
-    private String returning(String source) {
-        var list = dialect.translate(statement.from(statement.find("returning") + 1));
-        return "SELECT " + list + " FROM " + source + " " + Dialect.quoted(target().alias());
+    private String returningQuery(String source) {
+        var list = dialect.translate(statement.sliceFrom(statement.find("returning") + 1));
+        return "SELECT " + list + " FROM " + source + " " + Dialect.quoted(targetTable().alias());
     }
 
     /// Refuses to wait for a lock where undoing and repeating the statement is not what PostgreSQL
@@ -121,13 +126,13 @@ final class DataStatement {
         refuseRepeatedAdvisoryCalls();
         var start = session.h2().mark();
         try {
-            return attempt();
+            return executeOnce();
         } catch (Blocked blocked) {
             if (!session.h2().mark().equals(start)) {
                 throw SqlError.unsupported(
                         "a lock wait in a statement that has already locked rows");
             }
-            if (readsOtherRows(repetition == null ? statement : repetition)) {
+            if (readsOtherRows(retryStatement == null ? statement : retryStatement)) {
                 throw SqlError.unsupported(
                         "a lock wait in a statement with a subquery, a join or a sorted limit");
             }
@@ -140,27 +145,28 @@ final class DataStatement {
         var head = clause.slice(0, clause.findAny("where", "order", "for", "returning"));
         return hasSubquery(clause)
                 || head.findAny("join", "using") < head.size()
-                || head.has(0, "update") && head.contains("from")
-                || head.from(head.find("from")).contains(",")
+                || head.matchesAt(0, "update") && head.contains("from")
+                || head.sliceFrom(head.find("from")).contains(",")
                 || clause.contains("order") && clause.findAny("limit", "fetch") < clause.size();
     }
 
     private static boolean hasSubquery(Clause clause) {
-        return clause.from(1).anyMatch(token -> token.is("select"));
+        return clause.sliceFrom(1).anyMatch(token -> token.is("select"));
     }
 
     /// [RowLocks] and [FrozenSubqueries] evaluate parts of a statement a second time.
     private void refuseRepeatedAdvisoryCalls() {
-        if (statement.anyMatch(it -> it.isName() && ADVISORY.matcher(it.text()).lookingAt())
+        if (statement.anyMatch(
+                        it -> it.isName() && ADVISORY_LOCK_FUNCTION.matcher(it.text()).lookingAt())
                 && (isQuery() ? statement.anyMatch(it -> it.is("for")) : hasSubquery(statement))) {
             throw SqlError.unsupported(
                     "advisory locks in a locking query, or in a change with a subquery");
         }
     }
 
-    private StatementResult attempt() {
+    private StatementResult executeOnce() {
         if (isQuery()) {
-            return session.h2().query(query(true), parameters);
+            return session.h2().query(translateQuery(true), parameters);
         }
         session.checkWritable(command);
         if (command.equals("TRUNCATE")) {
@@ -168,22 +174,25 @@ final class DataStatement {
         }
         refuseUncastArrays();
         var attempt =
-                repetition == null ? statement.slice(0, statement.find("returning")) : repetition;
-        if (repetition == null) {
-            repetition = new FrozenSubqueries(dialect).in(attempt);
+                retryStatement == null
+                        ? statement.slice(0, statement.find("returning"))
+                        : retryStatement;
+        if (retryStatement == null) {
+            retryStatement = new FrozenSubqueries(dialect).in(attempt);
         }
-        var change = new RowLocks(dialect, true).take(attempt);
+        var change = new RowLocks(dialect, true).lockAndStripClauses(attempt);
         var rows = new ArrayList<Value[]>();
         long count;
         if (command.equals("INSERT") && change.contains("on", "conflict")) {
             count =
-                    new Upsert(dialect, change, (sql, values) -> change(sql, values, rows))
+                    new Upsert(dialect, change, (sql, values) -> executeUpdate(sql, values, rows))
                             .execute();
         } else {
-            var target = target();
-            boolean dropsAlias = command.equals("INSERT") && change.has(target.end() - 2, "as");
+            var target = targetTable();
+            boolean dropsAlias =
+                    command.equals("INSERT") && change.matchesAt(target.end() - 2, "as");
             count =
-                    change(
+                    executeUpdate(
                             dialect.translate(
                                     dropsAlias
                                             ? change.replace(target.end() - 2, target.end())
@@ -196,20 +205,20 @@ final class DataStatement {
     }
 
     /// @param rows receives the rows of `RETURNING`
-    private long change(String sql, List<BoundValue> values, List<Value[]> rows) {
+    private long executeUpdate(String sql, List<BoundValue> values, List<Value[]> rows) {
         if (!statement.contains("returning")) {
             return session.h2().update(sql, values);
         }
         var version = command.equals("DELETE") ? "OLD" : "FINAL";
         var returned =
-                session.h2().query(returning(version + " TABLE (" + sql + ")"), values).rows();
+                session.h2().query(returningQuery(version + " TABLE (" + sql + ")"), values).rows();
         rows.addAll(returned);
         return returned.size();
     }
 
     /// H2 would store `'{a,b}'` as an array of one string.
     private void refuseUncastArrays() {
-        var table = session.h2().table(target().schema(), target().name());
+        var table = session.h2().table(targetTable().schema(), targetTable().name());
         if (Arrays.stream(table.getColumns())
                 .anyMatch(it -> it.getType().getValueType() == Value.ARRAY)) {
             refuseUncastArrays(statement);
@@ -221,8 +230,8 @@ final class DataStatement {
             var token = clause.get(i);
             if (token.type() == SqlToken.Type.STRING
                     && token.text().startsWith("{")
-                    && !clause.has(i + 1, "::")
-                    && !clause.has(i + 1, "as")) {
+                    && !clause.matchesAt(i + 1, "::")
+                    && !clause.matchesAt(i + 1, "as")) {
                 throw SqlError.unsupported("array literals without a cast");
             }
             if (token.isParentheses()) {

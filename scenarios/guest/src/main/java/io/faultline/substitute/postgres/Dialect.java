@@ -14,7 +14,7 @@ import java.util.Set;
 record Dialect(SqlSession session, List<BoundValue> parameters) {
 
     /// H2 would reject other operators, or read them as something else.
-    private static final Set<String> SYMBOLS =
+    private static final Set<String> SUPPORTED_SYMBOLS =
             Set.of(", . + - * / % = < > <= >= <> != || ~ ~* !~ !~*".split(" "));
 
     /// A type in H2's dialect.
@@ -38,32 +38,32 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         var out = new ArrayList<String>();
         int at = 0;
         while (at < clause.size()) {
-            at = next(clause, at, out);
+            at = translateNext(clause, at, out);
         }
         return String.join(" ", out);
     }
 
     /// Translates what begins at an index, and returns the index after it.
-    private int next(Clause clause, int at, List<String> out) {
+    private int translateNext(Clause clause, int at, List<String> out) {
         var token = clause.get(at);
         if (token.type() == Type.WORD) {
-            return word(clause, at, out);
+            return translateWord(clause, at, out);
         }
         if (token.type() == Type.STRING
                 && token.text().startsWith("\\x")
-                && clause.has(at + 1, "::", "bytea")) {
+                && clause.matchesAt(at + 1, "::", "bytea")) {
             out.add("X" + literal(token.text().substring(2)));
             return at + 3;
         }
         if (token.is("::")) {
-            return postfixCast(clause, at, out);
+            return translatePostfixCast(clause, at, out);
         }
         if (token.type() == Type.STRING
                 && token.text().startsWith("{")
-                && clause.has(at + 1, "::")) {
+                && clause.matchesAt(at + 1, "::")) {
             var type = type(clause, at + 2);
             if (type.sql().endsWith("ARRAY")) {
-                out.add("CAST(" + array(token.text()) + " AS " + type.sql() + ")");
+                out.add("CAST(" + arrayLiteral(token.text()) + " AS " + type.sql() + ")");
                 return type.end();
             }
         }
@@ -71,27 +71,27 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
                 switch (token.type()) {
                     case QUOTED -> quoted(token.text());
                     case STRING -> literal(token.text());
-                    case PARAMETER -> parameter(Integer.parseInt(token.text()));
+                    case PARAMETER -> translateParameter(Integer.parseInt(token.text()));
                     case PARENTHESES -> "(" + translate(token.inner()) + ")";
                     case BRACKETS -> "[" + translate(token.inner()) + "]";
-                    case SYMBOL -> symbol(token.text());
+                    case SYMBOL -> translateSymbol(token.text());
                     default -> token.text();
                 });
         return at + 1;
     }
 
-    static String array(String text) {
+    static String arrayLiteral(String text) {
         return TextFormat.readArray(text, PgType.TEXT, null).getSQL(0);
     }
 
-    private static String symbol(String text) {
+    private static String translateSymbol(String text) {
         return switch (text) {
             case "~~" -> "LIKE";
             case "~~*" -> "ILIKE";
             case "!~~" -> "NOT LIKE";
             case "!~~*" -> "NOT ILIKE";
             default -> {
-                if (!SYMBOLS.contains(text)) {
+                if (!SUPPORTED_SYMBOLS.contains(text)) {
                     throw SqlError.unsupported("the operator " + text);
                 }
                 yield text;
@@ -99,7 +99,7 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         };
     }
 
-    private String parameter(int number) {
+    private String translateParameter(int number) {
         if (number < 1 || number > parameters.size()) {
             throw new SqlError("42P02", "there is no parameter $" + number);
         }
@@ -107,14 +107,14 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         return type.isEmpty() ? "?" + number : "CAST(?" + number + " AS " + type + ")";
     }
 
-    private int word(Clause clause, int at, List<String> out) {
+    private int translateWord(Clause clause, int at, List<String> out) {
         var word = clause.get(at).text();
         var next = clause.get(at + 1);
-        if (clause.has(at, "pg_catalog", ".")) {
+        if (clause.matchesAt(at, "pg_catalog", ".")) {
             return at + 2;
         }
-        boolean isCatalog = clause.has(at - 2, "pg_catalog", ".");
-        if (clause.has(at - 1, ".") && !isCatalog) {
+        boolean isCatalog = clause.matchesAt(at - 2, "pg_catalog", ".");
+        if (clause.matchesAt(at - 1, ".") && !isCatalog) {
             out.add(quoted(word));
             return at + 1;
         }
@@ -127,26 +127,26 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
             }
             if (isCatalog
                     || next.isParentheses()
-                    || clause.has(at - 1, "from")
-                    || clause.has(at - 1, "join")) {
+                    || clause.matchesAt(at - 1, "from")
+                    || clause.matchesAt(at - 1, "join")) {
                 throw SqlError.unsupported(word);
             }
         }
         if (next.isParentheses()) {
-            return call(word, next.inner(), at, out);
+            return translateCall(word, next.inner(), at, out);
         }
         if (word.equals("interval")
                 && next.type() == Type.STRING
                 && !isIntervalField(clause.get(at + 2))) {
-            out.add(interval(literal(next.text())));
+            out.add(translateInterval(literal(next.text())));
             return at + 2;
         }
         out.add(
                 switch (word) {
                     case "current_user", "session_user" ->
-                            SqlFunctions.qualified("session_role") + "()";
-                    case "current_timestamp" -> SqlFunctions.qualified("now") + "()";
-                    case "current_catalog" -> SqlFunctions.qualified("current_database") + "()";
+                            SqlFunctions.qualifiedName("session_role") + "()";
+                    case "current_timestamp" -> SqlFunctions.qualifiedName("now") + "()";
+                    case "current_catalog" -> SqlFunctions.qualifiedName("current_database") + "()";
                     default -> word;
                 });
         return at + 1;
@@ -158,28 +158,28 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
     }
 
     /// A word before parentheses, which is a function unless it is a keyword.
-    private int call(String word, Clause arguments, int at, List<String> out) {
+    private int translateCall(String word, Clause arguments, int at, List<String> out) {
         if (word.equals("operator")) {
-            out.add(symbol(arguments.get(arguments.size() - 1).text()));
+            out.add(translateSymbol(arguments.get(arguments.size() - 1).text()));
         } else if (word.equals("cast")) {
             int as = arguments.find("as");
             var type = type(arguments, as + 1).sql();
             var operand = translate(arguments.slice(0, as));
             out.add(
-                    type.equals(PgType.INTERVAL.h2())
-                            ? interval(operand)
+                    type.equals(PgType.INTERVAL.h2Name())
+                            ? translateInterval(operand)
                             : "CAST(" + operand + " AS " + type + ")");
         } else if ((word.equals("any") || word.equals("all"))
                 && arguments.size() == 1
                 && arguments.get(0).type() == Type.STRING) {
-            out.add(word + "(" + array(arguments.get(0).text()) + ")");
+            out.add(word + "(" + arrayLiteral(arguments.get(0).text()) + ")");
         } else if ((word.equals("nextval") || word.equals("currval"))
                 && arguments.get(0).type() == Type.STRING) {
             var name = SqlLexer.statements(arguments.get(0).text()).getFirst().tableAt(0);
             var schema = name.schema().isEmpty() ? "" : literal(name.schema()) + ", ";
             out.add(word + "(" + schema + literal(name.name()) + ")");
         } else if (SqlFunctions.METHODS.containsKey(word)) {
-            out.add(SqlFunctions.qualified(word) + "(" + translate(arguments) + ")");
+            out.add(SqlFunctions.qualifiedName(word) + "(" + translate(arguments) + ")");
         } else {
             out.add(word);
             return at + 1;
@@ -187,25 +187,25 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
         return at + 2;
     }
 
-    private int postfixCast(Clause clause, int at, List<String> out) {
+    private int translatePostfixCast(Clause clause, int at, List<String> out) {
         var type = type(clause, at + 1);
-        if (type.sql().equals(PgType.INTERVAL.h2())) {
+        if (type.sql().equals(PgType.INTERVAL.h2Name())) {
             var operand = clause.get(at - 1);
             if (operand.isName()
                     || operand.isParentheses()
                             && clause.get(at - 2).isName()
-                            && !clause.has(at - 2, "select")) {
+                            && !clause.matchesAt(at - 2, "select")) {
                 throw SqlError.unsupported("::interval after a column or function");
             }
-            out.add(interval(out.removeLast()));
+            out.add(translateInterval(out.removeLast()));
         } else if (!type.sql().equals("regclass") && !type.sql().equals("regproc")) {
             out.add(":: " + type.sql());
         }
         return type.end();
     }
 
-    private static String interval(String text) {
-        return SqlFunctions.qualified("to_interval") + "(" + text + ")";
+    private static String translateInterval(String text) {
+        return SqlFunctions.qualifiedName("to_interval") + "(" + text + ")";
     }
 
     /// Reads the type that begins at an index.
@@ -216,9 +216,9 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
                         ? quoted(clause.get(at).text())
                         : clause.get(at).text();
         at++;
-        if (clause.has(at, "varying") || clause.has(at, "precision")) {
+        if (clause.matchesAt(at, "varying") || clause.matchesAt(at, "precision")) {
             name = name + " " + clause.get(at++).text();
-        } else if (clause.has(at, ".")) {
+        } else if (clause.matchesAt(at, ".")) {
             name = name + "." + quoted(clause.get(at + 1).text());
             at += 2;
         }
@@ -226,12 +226,13 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
                 clause.get(at).isParentheses()
                         ? "(" + translate(clause.get(at++).inner()) + ")"
                         : "";
-        boolean hasZone = clause.has(at, "with", "time", "zone") || name.equals("timestamptz");
+        boolean hasZone =
+                clause.matchesAt(at, "with", "time", "zone") || name.equals("timestamptz");
         at = clause.skip(clause.skip(at, "with", "time", "zone"), "without", "time", "zone");
         var sql =
                 switch (name) {
                     case "text", "json", "jsonb", "interval", "bytea" ->
-                            PgType.valueOf(name.toUpperCase(Locale.ROOT)).h2();
+                            PgType.valueOf(name.toUpperCase(Locale.ROOT)).h2Name();
                     case "timestamp", "timestamptz", "time" ->
                             name.replace("tz", "")
                                     + (modifier.isEmpty() ? "(6)" : modifier)
@@ -241,7 +242,7 @@ record Dialect(SqlSession session, List<BoundValue> parameters) {
                     case "bigserial", "serial8" -> "BIGINT GENERATED BY DEFAULT AS IDENTITY";
                     default -> name + modifier;
                 };
-        boolean isArray = clause.get(at).type() == Type.BRACKETS || clause.has(at, "array");
+        boolean isArray = clause.get(at).type() == Type.BRACKETS || clause.matchesAt(at, "array");
         return isArray ? new TypeName(sql + " ARRAY", at + 1) : new TypeName(sql, at);
     }
 }

@@ -55,7 +55,7 @@ record DriverMetadata(Dialect dialect) {
             String columns, List<List<?>> rows, String conditions, String order) {
         return Optional.of(
                 "SELECT * FROM "
-                        + SystemCatalog.table(columns, rows)
+                        + SystemCatalog.constantTable(columns, rows)
                         + " t WHERE TRUE"
                         + conditions
                         + " ORDER BY "
@@ -70,11 +70,11 @@ record DriverMetadata(Dialect dialect) {
                                 ? " AND NOT non_unique"
                                 : "");
         for (int i = 0; i < query.size(); i++) {
-            int at = query.has(i + 1, "operator") ? i + 3 : i + 2;
+            int at = query.matchesAt(i + 1, "operator") ? i + 3 : i + 2;
             var type = query.get(at).type();
             if (query.get(i).isParentheses()) {
                 found.append(conditions(query.get(i).inner()));
-            } else if ((query.has(i, "nspname") || query.has(i, "relname"))
+            } else if ((query.matchesAt(i, "nspname") || query.matchesAt(i, "relname"))
                     && (type == SqlToken.Type.PARAMETER || type == SqlToken.Type.STRING)) {
                 var alias = query.get(i - 2).text();
                 found.append(" AND ")
@@ -82,7 +82,7 @@ record DriverMetadata(Dialect dialect) {
                                 alias.startsWith("pk") || alias.startsWith("fk")
                                         ? alias.substring(0, 2)
                                         : "")
-                        .append(query.has(i, "nspname") ? "table_schem = " : "table_name = ")
+                        .append(query.matchesAt(i, "nspname") ? "table_schem = " : "table_name = ")
                         .append(dialect.translate(query.slice(at, at + 1)));
             }
         }
@@ -133,8 +133,8 @@ record DriverMetadata(Dialect dialect) {
                                     key.getTable().getName(),
                                     key.getColumns()[i].column.getName(),
                                     i + 1,
-                                    rule(key.getUpdateAction()),
-                                    rule(key.getDeleteAction()),
+                                    importedKeyRule(key.getUpdateAction()),
+                                    importedKeyRule(key.getDeleteAction()),
                                     key.getName(),
                                     key.getReferencedConstraint().getName(),
                                     DatabaseMetaData.importedKeyNotDeferrable));
@@ -144,7 +144,7 @@ record DriverMetadata(Dialect dialect) {
         return rows;
     }
 
-    private static int rule(ConstraintActionType action) {
+    private static int importedKeyRule(ConstraintActionType action) {
         return switch (action) {
             case CASCADE -> DatabaseMetaData.importedKeyCascade;
             case SET_NULL -> DatabaseMetaData.importedKeySetNull;

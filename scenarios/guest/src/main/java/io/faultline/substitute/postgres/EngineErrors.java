@@ -15,7 +15,7 @@ import java.util.Set;
 /// limitations of the PostgreSQL substitute.
 final class EngineErrors {
 
-    private static final String HOLDER = " is locked by tx ";
+    private static final String LOCK_HOLDER_MARKER = " is locked by tx ";
 
     private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "tableoid");
 
@@ -30,30 +30,32 @@ final class EngineErrors {
         var message = ((JdbcException) e.getSQLException()).getOriginalMessage();
         if (e.getErrorCode() == ErrorCode.CONCURRENT_UPDATE_1
                 || e.getErrorCode() == ErrorCode.LOCK_TIMEOUT_1) {
-            return blocked(e);
+            return toBlocked(e);
         }
-        if (sql.contains(SystemCatalog.MARKER) || sql.contains("information_schema")) {
-            return SqlError.unsupported("this catalog query (H2: " + brief(message) + ")");
+        if (sql.contains(SystemCatalog.CATALOG_QUERY_MARKER)
+                || sql.contains("information_schema")) {
+            return SqlError.unsupported("this catalog query (H2: " + withoutSql(message) + ")");
         }
         var name = firstQuoted(message);
         return switch (e.getErrorCode()) {
             case ErrorCode.DUPLICATE_KEY_1 ->
-                    violation(
+                    constraintViolation(
                             "23505",
                             "duplicate key value violates unique",
                             e.getSource() instanceof Index index ? nameOf(index) : "");
             case ErrorCode.REFERENTIAL_INTEGRITY_VIOLATED_CHILD_EXISTS_1 ->
-                    violation(
+                    constraintViolation(
                             "23503",
                             "update or delete violates foreign key",
                             constraintIn(message, engine));
             case ErrorCode.REFERENTIAL_INTEGRITY_VIOLATED_PARENT_MISSING_1 ->
-                    violation(
+                    constraintViolation(
                             "23503",
                             "insert or update violates foreign key",
                             constraintIn(message, engine));
             case ErrorCode.CHECK_CONSTRAINT_VIOLATED_1 ->
-                    violation("23514", "new row violates check", constraintIn(message, engine));
+                    constraintViolation(
+                            "23514", "new row violates check", constraintIn(message, engine));
             case ErrorCode.NULL_NOT_ALLOWED ->
                     new SqlError(
                             "23502",
@@ -77,7 +79,7 @@ final class EngineErrors {
                     ErrorCode.INDEX_ALREADY_EXISTS_1,
                     ErrorCode.SEQUENCE_ALREADY_EXISTS_1 ->
                     new SqlError("42P07", "relation \"" + name + "\" already exists");
-            case ErrorCode.COLUMN_NOT_FOUND_1 -> missingColumn(name, engine);
+            case ErrorCode.COLUMN_NOT_FOUND_1 -> missingColumnError(name, engine);
             case ErrorCode.DUPLICATE_COLUMN_NAME_1 -> new SqlError("42701", message);
             case ErrorCode.CONSTRAINT_ALREADY_EXISTS_1, ErrorCode.DOMAIN_ALREADY_EXISTS_1 ->
                     new SqlError("42710", message);
@@ -86,16 +88,17 @@ final class EngineErrors {
             case ErrorCode.SCHEMA_NOT_FOUND_1 -> new SqlError("3F000", message);
             default ->
                     SqlError.unsupported(
-                            "this statement, if it is valid (H2: " + brief(message) + ")");
+                            "this statement, if it is valid (H2: " + withoutSql(message) + ")");
         };
     }
 
     /// H2 names the holder of a row lock only in a message, and that of a unique key not at all.
-    private static Blocked blocked(DbException e) {
+    private static Blocked toBlocked(DbException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof MVStoreException && cause.getMessage().contains(HOLDER)) {
+            if (cause instanceof MVStoreException
+                    && cause.getMessage().contains(LOCK_HOLDER_MARKER)) {
                 var text = cause.getMessage();
-                int start = text.lastIndexOf(HOLDER) + HOLDER.length();
+                int start = text.lastIndexOf(LOCK_HOLDER_MARKER) + LOCK_HOLDER_MARKER.length();
                 int id = Integer.parseInt(text, start, text.indexOf(' ', start), 10);
                 return new Blocked(other -> other.h2().hasTransaction(id));
             }
@@ -104,7 +107,7 @@ final class EngineErrors {
     }
 
     /// If some table has such a column, H2 may only resolve names differently, as in `LATERAL`.
-    private static SqlError missingColumn(String reference, H2Engine engine) {
+    private static SqlError missingColumnError(String reference, H2Engine engine) {
         var name = reference.substring(reference.lastIndexOf('.') + 1);
         return SYSTEM_COLUMNS.contains(name)
                         || engine.tables().stream()
@@ -114,7 +117,7 @@ final class EngineErrors {
                 : new SqlError("42703", "column \"" + reference + "\" does not exist");
     }
 
-    private static SqlError violation(String state, String what, String constraint) {
+    private static SqlError constraintViolation(String state, String what, String constraint) {
         return new SqlError(state, what + " constraint \"" + constraint + "\"", constraint);
     }
 
@@ -145,7 +148,7 @@ final class EngineErrors {
     }
 
     /// Without the translated statement, which the user did not write.
-    private static String brief(String message) {
+    private static String withoutSql(String message) {
         return message.startsWith("Syntax error")
                 ? "syntax error"
                 : message.lines().findFirst().orElse("");

@@ -32,7 +32,7 @@ import java.util.function.Function;
 final class EngineSession {
 
     /// H2 reads a lock timeout of zero as its default, so the field is set directly.
-    private static final VarHandle LOCK_TIMEOUT = lockTimeout();
+    private static final VarHandle LOCK_TIMEOUT = lockTimeoutHandle();
 
     private final H2Engine engine;
     private final SessionLocal h2;
@@ -45,7 +45,7 @@ final class EngineSession {
         this.h2 = h2;
     }
 
-    private static VarHandle lockTimeout() {
+    private static VarHandle lockTimeoutHandle() {
         try {
             return MethodHandles.privateLookupIn(Transaction.class, MethodHandles.lookup())
                     .findVarHandle(Transaction.class, "timeoutMillis", int.class);
@@ -96,7 +96,7 @@ final class EngineSession {
 
     /// Bypasses `Command.executeUpdate`, which spins while a unique key is locked.
     private <T> T run(String sql, List<BoundValue> parameters, Function<Command, T> action) {
-        engine.provideFunctions(sql);
+        engine.registerFunctionsUsedBy(sql);
         var outer = h2.setThreadLocalSession();
         try (var command = h2.prepareLocal(sql)) {
             var places = command.getParameters();
@@ -104,7 +104,7 @@ final class EngineSession {
                 throw new SqlError("42P02", "there is no parameter $" + places.size());
             }
             for (int i = 0; i < places.size(); i++) {
-                places.get(i).setValue(parameters.get(i).as(places.get(i).getType()), true);
+                places.get(i).setValue(parameters.get(i).coerceTo(places.get(i).getType()), true);
             }
             h2.startStatementWithinTransaction(command);
             LOCK_TIMEOUT.set(h2.getTransaction(), 0);
@@ -123,18 +123,18 @@ final class EngineSession {
     /// Runs DDL, which H2 commits at once.
     ///
     /// @return its redo entry; empty if it changed nothing
-    Optional<byte[]> define(String sql) {
-        engine.provideFunctions(sql);
+    Optional<byte[]> executeDdl(String sql) {
+        engine.registerFunctionsUsedBy(sql);
         long version = h2.getDatabase().getModificationMetaId();
-        runDefinition(sql);
+        runDdl(sql);
         return version == h2.getDatabase().getModificationMetaId()
                 ? Optional.empty()
                 : Optional.of(
-                        RedoEntries.definition(
-                                h2.getCurrentSchemaName(), sql, engine.schemaChanged()));
+                        RedoEntries.encodeDdl(
+                                h2.getCurrentSchemaName(), sql, engine.onSchemaChange()));
     }
 
-    void runDefinition(String sql) {
+    void runDdl(String sql) {
         try (var command = h2.prepareLocal(sql)) {
             command.executeUpdate(null);
         } catch (DbException e) {
@@ -239,7 +239,7 @@ final class EngineSession {
     }
 
     /// Applies `search_path`, without the schemas that do not exist.
-    void searchIn(List<String> schemas) {
+    void setSearchPath(List<String> schemas) {
         var existing =
                 schemas.stream()
                         .filter(it -> h2.getDatabase().findSchema(it) != null)

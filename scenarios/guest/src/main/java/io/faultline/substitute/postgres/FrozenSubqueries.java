@@ -21,7 +21,7 @@ record FrozenSubqueries(Dialect dialect) {
 
     private SqlToken freeze(SqlToken group) {
         var query = group.inner();
-        if (!query.has(0, "select")) {
+        if (!query.matchesAt(0, "select")) {
             return SqlToken.parentheses(in(query));
         }
         if (query.contains("for")) {
@@ -29,7 +29,7 @@ record FrozenSubqueries(Dialect dialect) {
         }
         try {
             return SqlToken.translated(
-                    constant(
+                    toSqlConstant(
                             dialect.session()
                                     .h2()
                                     .query(dialect.translate(query), dialect.parameters())));
@@ -38,7 +38,7 @@ record FrozenSubqueries(Dialect dialect) {
         }
     }
 
-    private static String constant(StatementResult result) {
+    private static String toSqlConstant(StatementResult result) {
         var list = new StringJoiner(", ", "(SELECT ", "");
         var names = new StringJoiner(", ", ") v(", "))");
         for (int i = 0; i < result.columns().size(); i++) {

@@ -36,23 +36,24 @@ final class H2Engine {
                     + ";DB_CLOSE_ON_EXIT=FALSE;ANALYZE_AUTO=0;TRACE_LEVEL_FILE=0";
 
     /// PostgreSQL allows these as names. It is a setting of each session.
-    private static final String NAMES =
+    private static final String NON_KEYWORDS =
             ";NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY,HOUR,MINUTE,SECOND,MINUS,QUALIFY,ROWNUM";
 
-    private static final AtomicInteger INSTANCES = new AtomicInteger();
+    private static final AtomicInteger INSTANCE_COUNTER = new AtomicInteger();
 
-    private final String url = "jdbc:h2:mem:db" + INSTANCES.incrementAndGet();
-    private final EngineSession admin;
-    private final Set<String> functions = new HashSet<>();
-    private final Map<Sequence, Long> logged = new HashMap<>(); // looked up, never iterated
+    private final String url = "jdbc:h2:mem:db" + INSTANCE_COUNTER.incrementAndGet();
+    private final EngineSession adminSession;
+    private final Set<String> registeredFunctions = new HashSet<>();
+    private final Map<Sequence, Long> loggedSequenceValues =
+            new HashMap<>(); // looked up, never iterated
 
     private List<Table> tables = List.of();
     private List<Sequence> sequences = List.of();
 
     H2Engine(List<ByteBuffer> log) {
-        admin = new EngineSession(this, connect(url + OPTIONS));
-        log.forEach(record -> RedoEntries.replay(record, admin));
-        movedSequences();
+        adminSession = new EngineSession(this, connect(url + OPTIONS));
+        log.forEach(record -> RedoEntries.replay(record, adminSession));
+        takeChangedSequences();
     }
 
     EngineSession connect() {
@@ -60,19 +61,19 @@ final class H2Engine {
     }
 
     private static SessionLocal connect(String url) {
-        var session = Engine.createSession(new ConnectionInfo(url + NAMES, null, "sa", ""));
+        var session = Engine.createSession(new ConnectionInfo(url + NON_KEYWORDS, null, "sa", ""));
         session.setAutoCommit(false);
         session.setLockTimeout(0);
         return session;
     }
 
     /// H2 frees the database when its last session is closed.
-    void retire() {
-        admin.close();
+    void closeAdminSession() {
+        adminSession.close();
     }
 
     private Database database() {
-        return admin.h2().getDatabase();
+        return adminSession.h2().getDatabase();
     }
 
     /// The user's schemas.
@@ -94,10 +95,11 @@ final class H2Engine {
     }
 
     List<Constraint> constraints() {
-        return all(Schema::getAllConstraints);
+        return collectFromSchemas(Schema::getAllConstraints);
     }
 
-    private <T extends SchemaObject> List<T> all(Function<Schema, Collection<T>> objects) {
+    private <T extends SchemaObject> List<T> collectFromSchemas(
+            Function<Schema, Collection<T>> objects) {
         var all = new ArrayList<T>();
         schemas().forEach(schema -> all.addAll(objects.apply(schema)));
         all.sort(Comparator.comparing(SchemaObject::getId));
@@ -105,14 +107,15 @@ final class H2Engine {
     }
 
     /// Registers the functions that a statement calls. Registering all would slow every start.
-    void provideFunctions(String sql) {
+    void registerFunctionsUsedBy(String sql) {
         if (sql.contains(SqlFunctions.SCHEMA)) {
             SqlFunctions.METHODS.forEach((name, method) -> {
-                if (sql.contains(SqlFunctions.qualified(name)) && functions.add(name)) {
-                    admin.runDefinition("CREATE SCHEMA IF NOT EXISTS " + SqlFunctions.SCHEMA);
-                    admin.runDefinition(
+                if (sql.contains(SqlFunctions.qualifiedName(name))
+                        && registeredFunctions.add(name)) {
+                    adminSession.runDdl("CREATE SCHEMA IF NOT EXISTS " + SqlFunctions.SCHEMA);
+                    adminSession.runDdl(
                             "CREATE ALIAS "
-                                    + SqlFunctions.qualified(name)
+                                    + SqlFunctions.qualifiedName(name)
                                     + " FOR '"
                                     + SqlFunctions.class.getName()
                                     + "."
@@ -124,11 +127,11 @@ final class H2Engine {
     }
 
     /// The next value of each sequence that has moved since the last call.
-    Map<Sequence, Long> movedSequences() {
+    Map<Sequence, Long> takeChangedSequences() {
         var moved = new LinkedHashMap<Sequence, Long>();
         for (var sequence : sequences) {
             Long next = sequence.getBaseValue();
-            if (!next.equals(logged.put(sequence, next))) {
+            if (!next.equals(loggedSequenceValues.put(sequence, next))) {
                 moved.put(sequence, next);
             }
         }
@@ -137,15 +140,15 @@ final class H2Engine {
 
     /// Has the next commit log all sequences, since those of uncommitted DDL cannot be replayed.
     void forgetLoggedSequences() {
-        logged.clear();
+        loggedSequenceValues.clear();
     }
 
     /// Gives new constraints and sequences the names that PostgreSQL would generate.
     ///
     /// @return the tables that are new or were rewritten
-    List<Table> schemaChanged() {
+    List<Table> onSchemaChange() {
         var before = tables;
-        tables = all(schema -> schema.getAllTablesAndViews(null));
+        tables = collectFromSchemas(schema -> schema.getAllTablesAndViews(null));
         for (var constraint : constraints()) {
             if (constraint.getName().startsWith("CONSTRAINT_")) {
                 rename(constraint, nameOf(constraint));
@@ -158,8 +161,8 @@ final class H2Engine {
                 rename(identity.getSequence(), table.getName() + "_" + identity.getName() + "_seq");
             }
         }
-        admin.commit();
-        sequences = all(Schema::getAllSequences);
+        adminSession.commit();
+        sequences = collectFromSchemas(Schema::getAllSequences);
         return tables.stream().filter(it -> it instanceof MVTable && !before.contains(it)).toList();
     }
 
@@ -167,12 +170,12 @@ final class H2Engine {
         var schema = object.getSchema();
         var free = name;
         for (int i = 1;
-                schema.findConstraint(admin.h2(), free) != null
+                schema.findConstraint(adminSession.h2(), free) != null
                         || schema.findSequence(free) != null;
                 i++) {
             free = name + i;
         }
-        database().renameSchemaObject(admin.h2(), object, free);
+        database().renameSchemaObject(adminSession.h2(), object, free);
     }
 
     private static String nameOf(Constraint constraint) {

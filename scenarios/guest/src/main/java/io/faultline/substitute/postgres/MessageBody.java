@@ -33,7 +33,7 @@ final class MessageBody {
     }
 
     /// Bytes after their length, which is -1 for null.
-    MessageBody field(byte[] bytes) {
+    MessageBody lengthPrefixed(byte[] bytes) {
         return bytes == null ? int32(-1) : int32(bytes.length).bytes(bytes);
     }
 

@@ -13,22 +13,22 @@ import java.util.Set;
 /// for the repeatable read and serializable isolation levels.
 final class OpenTransaction {
 
-    /// @param redo its entry for the redo log
-    private record Write(byte[] redo, WriteSet set) {}
+    /// @param redoEntry its entry for the redo log
+    private record Write(byte[] redoEntry, WriteSet writeSet) {}
 
-    private record NamedMark(String name, EngineSession.Mark mark, int writes, int definitions) {}
+    private record NamedMark(String name, EngineSession.Mark mark, int writeCount, int ddlCount) {}
 
     private final Instant start = Instant.now();
     private final List<Write> writes = new ArrayList<>();
     private final List<NamedMark> savepoints = new ArrayList<>();
-    private final Set<String> named = new HashSet<>();
-    private final Set<String> read = new HashSet<>();
+    private final Set<String> tablesReferenced = new HashSet<>();
+    private final Set<String> tablesRead = new HashSet<>();
 
     /// The writes that other transactions have committed since this one's snapshot.
-    private final List<WriteSet> concurrent = new ArrayList<>();
+    private final List<WriteSet> concurrentWrites = new ArrayList<>();
 
     private String isolation = "";
-    private int definitions;
+    private int ddlCount;
     private boolean usesSequences;
 
     Instant start() {
@@ -40,7 +40,7 @@ final class OpenTransaction {
         return !isolation.isEmpty();
     }
 
-    void startAt(String level) {
+    void startWithIsolation(String level) {
         isolation = level;
     }
 
@@ -48,66 +48,68 @@ final class OpenTransaction {
         return isolation.equals("repeatable read") || isolation.equals("serializable");
     }
 
-    void named(Set<String> tables) {
-        named.addAll(tables);
+    void tablesReferenced(Set<String> tables) {
+        tablesReferenced.addAll(tables);
     }
 
-    void read(Set<String> tables) {
-        read.addAll(tables);
+    void tablesRead(Set<String> tables) {
+        tablesRead.addAll(tables);
     }
 
-    void usedSequences() {
+    void markSequencesUsed() {
         usesSequences = true;
     }
 
-    void wrote(byte[] redo, WriteSet set) {
+    void recordWrite(byte[] redo, WriteSet set) {
         writes.add(new Write(redo, set));
     }
 
     /// Notes that H2 has committed its work so far, as it does for DDL. Until the transaction ends,
     /// its tables are locked, and only reloading the database can undo it.
-    void escaped() {
-        definitions++;
+    void markCommittedByDdl() {
+        ddlCount++;
     }
 
-    boolean hasEscaped() {
-        return definitions > 0;
+    boolean wasCommittedByDdl() {
+        return ddlCount > 0;
     }
 
     boolean locksAnyOf(Set<String> names) {
-        return hasEscaped() && !Collections.disjoint(named, names);
+        return wasCommittedByDdl() && !Collections.disjoint(tablesReferenced, names);
     }
 
     boolean breaksForeignKeyWith(WriteSet other) {
-        return writes.stream().anyMatch(write -> write.set.breaksForeignKeyWith(other));
+        return writes.stream().anyMatch(write -> write.writeSet.breaksForeignKeyWith(other));
     }
 
     boolean needsLogging() {
         return usesSequences || !writes.isEmpty();
     }
 
-    void committedConcurrently(OpenTransaction other) {
+    void recordConcurrentCommit(OpenTransaction other) {
         if (keepsSnapshot()) {
-            other.writes.forEach(write -> concurrent.add(write.set));
+            other.writes.forEach(write -> concurrentWrites.add(write.writeSet));
         }
     }
 
     boolean missesChangesTo(Set<String> tables) {
-        return concurrent.stream().anyMatch(set -> !Collections.disjoint(set.tables(), tables));
+        return concurrentWrites.stream()
+                .anyMatch(set -> !Collections.disjoint(set.tables(), tables));
     }
 
     /// Fails if a row has been written since its snapshot. H2 notices that only if a value differs.
     void checkUnchanged(RowChange row) {
         if (row.before() != null
-                && concurrent.stream().anyMatch(set -> set.versions().contains(row.before()))) {
+                && concurrentWrites.stream()
+                        .anyMatch(set -> set.rowVersions().contains(row.before()))) {
             throw SqlError.serializationFailure("concurrent update");
         }
     }
 
     /// A serializable writer may commit only if no table that it read has changed since its
     /// snapshot, which serialises writers in commit order.
-    void validate() {
-        if (concurrent.stream().anyMatch(this::breaksForeignKeyWith)) {
+    void validateSerializable() {
+        if (concurrentWrites.stream().anyMatch(this::breaksForeignKeyWith)) {
             throw SqlError.serializationFailure("concurrent update");
         }
         if (!writes.isEmpty()) {
@@ -116,49 +118,49 @@ final class OpenTransaction {
     }
 
     void checkReads() {
-        if (isolation.equals("serializable") && missesChangesTo(read)) {
+        if (isolation.equals("serializable") && missesChangesTo(tablesRead)) {
             throw SqlError.serializationFailure("read/write dependencies among transactions");
         }
     }
 
     byte[] redoRecord(byte[] sequences) {
         var record = new ByteArrayOutputStream();
-        writes.forEach(write -> record.writeBytes(write.redo));
+        writes.forEach(write -> record.writeBytes(write.redoEntry));
         record.writeBytes(sequences);
         return record.toByteArray();
     }
 
-    void savepoint(String name, EngineSession.Mark mark) {
-        savepoints.add(new NamedMark(name, mark, writes.size(), definitions));
+    void addSavepoint(String name, EngineSession.Mark mark) {
+        savepoints.add(new NamedMark(name, mark, writes.size(), ddlCount));
     }
 
     boolean hasSavepoints() {
         return !savepoints.isEmpty();
     }
 
-    void release(String name) {
-        savepoints.subList(indexOf(name), savepoints.size()).clear();
+    void releaseSavepoint(String name) {
+        savepoints.subList(savepointIndex(name), savepoints.size()).clear();
     }
 
     void rollbackTo(String name, EngineSession session) {
-        int index = indexOf(name);
+        int index = savepointIndex(name);
         var savepoint = savepoints.get(index);
-        if (savepoint.definitions != definitions) {
+        if (savepoint.ddlCount != ddlCount) {
             throw SqlError.unsupported("rolling DDL back to a savepoint");
         }
         savepoints.subList(index + 1, savepoints.size()).clear();
-        writes.subList(savepoint.writes, writes.size()).clear();
+        writes.subList(savepoint.writeCount, writes.size()).clear();
         session.rollbackTo(savepoint.mark);
     }
 
     /// Releases the locks taken since the last savepoint, as an error does.
     void abortSubtransaction(EngineSession session) {
-        if (savepoints.getLast().definitions == definitions) {
+        if (savepoints.getLast().ddlCount == ddlCount) {
             rollbackTo(savepoints.getLast().name, session);
         }
     }
 
-    private int indexOf(String name) {
+    private int savepointIndex(String name) {
         int index = savepoints.stream().map(NamedMark::name).toList().lastIndexOf(name);
         if (index < 0) {
             throw new SqlError("3B001", "savepoint \"" + name + "\" does not exist");

@@ -35,12 +35,12 @@ enum PgType {
 
     private final int oid;
     private final int arrayOid;
-    private final String h2;
+    private final String h2Name;
 
-    PgType(int oid, int arrayOid, String h2) {
+    PgType(int oid, int arrayOid, String h2Name) {
         this.oid = oid;
         this.arrayOid = arrayOid;
-        this.h2 = h2;
+        this.h2Name = h2Name;
     }
 
     int oid() {
@@ -51,8 +51,8 @@ enum PgType {
         return arrayOid;
     }
 
-    String h2() {
-        return h2;
+    String h2Name() {
+        return h2Name;
     }
 
     String pgName() {
@@ -60,7 +60,7 @@ enum PgType {
     }
 
     /// The type with this identifier, or the element type of the array that has it.
-    static Optional<PgType> withOid(int oid) {
+    static Optional<PgType> fromOid(int oid) {
         for (var type : values()) {
             if (type.oid == oid || type.arrayOid == oid) {
                 return Optional.of(type);

@@ -43,7 +43,7 @@ public final class PostgresServer {
         }
     }
 
-    synchronized SqlSession admit(int id, String name, String user, Runnable disconnect) {
+    synchronized SqlSession openSession(int id, String name, String user, Runnable disconnect) {
         if (sessions.size() >= MAX_CONNECTIONS) {
             throw new SqlError("53300", "sorry, too many clients already");
         }
@@ -55,7 +55,7 @@ public final class PostgresServer {
         return session;
     }
 
-    synchronized void forget(int id) {
+    synchronized void removeSession(int id) {
         sessions.remove(id);
     }
 

@@ -19,34 +19,34 @@ import java.util.Map;
 /// or the order of concurrent statements.
 final class RedoEntries {
 
-    private static final int DEFINITION = 0;
-    private static final int ROWS = 1;
-    private static final int CLEAR = 2;
-    private static final int SEQUENCE = 3;
+    private static final int DDL_ENTRY = 0;
+    private static final int ROWS_ENTRY = 1;
+    private static final int CLEAR_ENTRY = 2;
+    private static final int SEQUENCE_ENTRY = 3;
 
     private RedoEntries() {}
 
     /// A DDL statement, and the rows of the tables that it created or rewrote.
-    static byte[] definition(String schema, String sql, List<Table> rewritten) {
+    static byte[] encodeDdl(String schema, String sql, List<Table> rewritten) {
         var out = new WriteBuffer(1024);
-        write(out, DEFINITION, ValueVarchar.get(schema), ValueVarchar.get(sql));
+        write(out, DDL_ENTRY, ValueVarchar.get(schema), ValueVarchar.get(sql));
         var changes = new ArrayList<RowChange>();
         for (var table : rewritten) {
             write(
                     out,
-                    CLEAR,
+                    CLEAR_ENTRY,
                     ValueVarchar.get(table.getSchema().getName()),
                     ValueVarchar.get(table.getName()));
             EngineSession.rowsOf(table)
                     .forEach((key, row) ->
                             changes.add(new RowChange(table, key, null, row.getCurrentValue())));
         }
-        return bytes(out.put(rows(changes)));
+        return bytes(out.put(encodeRows(changes)));
     }
 
-    static byte[] rows(List<RowChange> changes) {
+    static byte[] encodeRows(List<RowChange> changes) {
         var out = new WriteBuffer(1024);
-        write(out, ROWS, ValueBigint.get(changes.size()));
+        write(out, ROWS_ENTRY, ValueBigint.get(changes.size()));
         for (var change : changes) {
             var table = change.table();
             write(
@@ -67,12 +67,12 @@ final class RedoEntries {
         return bytes(out);
     }
 
-    static byte[] sequences(Map<Sequence, Long> next) {
+    static byte[] encodeSequences(Map<Sequence, Long> next) {
         var out = new WriteBuffer(1024);
         next.forEach((sequence, value) ->
                 write(
                         out,
-                        SEQUENCE,
+                        SEQUENCE_ENTRY,
                         ValueVarchar.get(sequence.getSchema().getName()),
                         ValueVarchar.get(sequence.getName()),
                         ValueBigint.get(value)));
@@ -101,15 +101,15 @@ final class RedoEntries {
         var format = new ValueDataType(session.h2(), null, null, null);
         while (in.hasRemaining()) {
             int kind = in.get();
-            if (kind == ROWS) {
+            if (kind == ROWS_ENTRY) {
                 replayRows(in, format, session);
             } else {
                 var schema = format.read(in).getString();
                 var text = format.read(in).getString();
-                if (kind == DEFINITION) {
+                if (kind == DDL_ENTRY) {
                     session.h2().setCurrentSchemaName(schema);
-                    session.define(text);
-                } else if (kind == CLEAR) {
+                    session.executeDdl(text);
+                } else if (kind == CLEAR_ENTRY) {
                     var table = session.table(schema, text);
                     List.copyOf(EngineSession.rowsOf(table).keyList())
                             .forEach(key -> remove(table, key, session));

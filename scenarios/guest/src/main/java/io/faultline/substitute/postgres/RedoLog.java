@@ -16,13 +16,13 @@ import java.util.zip.CRC32C;
 /// Each commit appends and fsyncs one record: length, CRC32C checksum and content.
 final class RedoLog {
 
-    private static final int HEADER = 8;
+    private static final int HEADER_BYTES = 8;
 
     private final Path path;
     private FileChannel file;
 
     /// The end offset of the last record that is known to be durable.
-    private long length = Long.MAX_VALUE;
+    private long durableLength = Long.MAX_VALUE;
 
     RedoLog(Path path) {
         this.path = path;
@@ -37,38 +37,39 @@ final class RedoLog {
             file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         }
         var content = ByteBuffer.wrap(Files.readAllBytes(path));
-        content.limit((int) Math.min(length, content.limit()));
+        content.limit((int) Math.min(durableLength, content.limit()));
         var records = new ArrayList<ByteBuffer>();
         int start = 0;
         int end = 0;
-        while (content.limit() - end > HEADER) {
+        while (content.limit() - end > HEADER_BYTES) {
             int size = content.getInt(end);
             if (size <= 0
-                    || size > content.limit() - end - HEADER
-                    || content.getInt(end + 4) != checksum(content.slice(end + HEADER, size))) {
+                    || size > content.limit() - end - HEADER_BYTES
+                    || content.getInt(end + 4)
+                            != checksum(content.slice(end + HEADER_BYTES, size))) {
                 break;
             }
-            records.add(content.slice(end + HEADER, size));
+            records.add(content.slice(end + HEADER_BYTES, size));
             start = end;
-            end += HEADER + size;
+            end += HEADER_BYTES + size;
         }
-        if (end < length) {
+        if (end < durableLength) {
             write(content.slice(start, end - start), start);
         }
         file.truncate(end);
         file.force(true);
         DataDirectory.sync(path.getParent());
-        length = end;
+        durableLength = end;
         return records;
     }
 
     /// Returns once the record is on the disk.
     void append(byte[] record) throws IOException {
-        var frame = ByteBuffer.allocate(HEADER + record.length);
+        var frame = ByteBuffer.allocate(HEADER_BYTES + record.length);
         frame.putInt(record.length).putInt(checksum(ByteBuffer.wrap(record))).put(record).flip();
-        write(frame, length);
+        write(frame, durableLength);
         file.force(false);
-        length += frame.limit();
+        durableLength += frame.limit();
     }
 
     private void write(ByteBuffer bytes, long position) throws IOException {

@@ -15,13 +15,16 @@ import java.util.StringJoiner;
 /// @param isExecuted false if the statement is only described
 record RowLocks(Dialect dialect, boolean isExecuted) {
 
-    private static final String[] TAIL = {"order", "limit", "offset", "fetch"};
+    private static final String[] TRAILING_CLAUSE_KEYWORDS = {"order", "limit", "offset", "fetch"};
 
     /// Locks the rows of all locking queries in a statement, and returns it without their clauses.
-    Clause take(Clause statement) {
+    Clause lockAndStripClauses(Clause statement) {
         var tokens = new ArrayList<SqlToken>();
         for (var token : statement.tokens()) {
-            tokens.add(token.isParentheses() ? SqlToken.parentheses(take(token.inner())) : token);
+            tokens.add(
+                    token.isParentheses()
+                            ? SqlToken.parentheses(lockAndStripClauses(token.inner()))
+                            : token);
         }
         var query = new Clause(tokens);
         if (query.contains("for", "share") || query.contains("for", "key", "share")) {
@@ -31,14 +34,14 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
         if (start == query.size()) {
             return query;
         }
-        int end = start + query.from(start).findAny("limit", "offset", "fetch");
+        int end = start + query.sliceFrom(start).findAny("limit", "offset", "fetch");
         var plain = query.replace(start, end);
         return isExecuted ? lock(plain, query.slice(start, end)) : plain;
     }
 
     private Clause lock(Clause query, Clause locking) {
         dialect.session().checkWritable("SELECT FOR UPDATE");
-        var targets = targets(query, locking);
+        var targets = targetTables(query, locking);
         if (targets.isEmpty()) {
             return query;
         }
@@ -66,7 +69,7 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
             }
         }
         return skips
-                ? restricted(
+                ? withCondition(
                         query,
                         locked.isEmpty()
                                 ? "FALSE"
@@ -74,20 +77,22 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
                 : query;
     }
 
-    private List<TableName> targets(Clause query, Clause locking) {
+    private List<TableName> targetTables(Clause query, Clause locking) {
         var from =
-                query.slice(query.find("from"), Math.min(query.find("where"), query.findAny(TAIL)));
+                query.slice(
+                        query.find("from"),
+                        Math.min(query.find("where"), query.findAny(TRAILING_CLAUSE_KEYWORDS)));
         var named =
                 locking.slice(locking.find("of") + 1, locking.findAny("nowait", "skip")).split(",");
         var targets = new ArrayList<TableName>();
         for (int i = 0; i < from.size(); i++) {
-            if (from.has(i, "from") || from.has(i, "join") || from.has(i, ",")) {
+            if (from.matchesAt(i, "from") || from.matchesAt(i, "join") || from.matchesAt(i, ",")) {
                 var table = from.tableAt(i + 1);
                 if (named.isEmpty()
                         || named.stream().anyMatch(it -> it.get(0).text().equals(table.alias()))) {
                     if (from.get(i + 1).isParentheses()
-                            || query.has(0, "with")
-                            || query.has(1, "distinct")) {
+                            || query.matchesAt(0, "with")
+                            || query.matchesAt(1, "distinct")) {
                         throw SqlError.unsupported("FOR UPDATE of subqueries");
                     }
                     targets.add(table);
@@ -126,14 +131,15 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
     /// How many rows the query reads, including those that `OFFSET` discards.
     private long limit(Clause query) {
         int limit = Math.min(query.find("limit") + 1, query.find("fetch") + 2);
-        if (limit >= query.size() || query.has(limit, "all")) {
+        if (limit >= query.size() || query.matchesAt(limit, "all")) {
             return Long.MAX_VALUE;
         }
-        long offset = query.contains("offset") ? evaluate(query.from(query.find("offset") + 1)) : 0;
+        long offset =
+                query.contains("offset") ? evaluate(query.sliceFrom(query.find("offset") + 1)) : 0;
         return offset
-                + (query.has(limit, "row") || query.has(limit, "rows")
+                + (query.matchesAt(limit, "row") || query.matchesAt(limit, "rows")
                         ? 1
-                        : evaluate(query.from(limit)));
+                        : evaluate(query.sliceFrom(limit)));
     }
 
     private long evaluate(Clause rest) {
@@ -148,8 +154,8 @@ record RowLocks(Dialect dialect, boolean isExecuted) {
                 .getLong();
     }
 
-    private static Clause restricted(Clause query, String condition) {
-        int tail = query.findAny(TAIL);
+    private static Clause withCondition(Clause query, String condition) {
+        int tail = query.findAny(TRAILING_CLAUSE_KEYWORDS);
         int where = query.find("where");
         return where > tail || where == query.size()
                 ? query.replace(tail, tail, SqlToken.translated("WHERE " + condition))

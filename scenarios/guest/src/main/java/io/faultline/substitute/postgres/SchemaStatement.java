@@ -10,23 +10,25 @@ import java.util.StringJoiner;
 /// more H2 statements, for the PostgreSQL substitute.
 record SchemaStatement(Clause statement, Dialect dialect) {
 
-    private static final Set<String> CONSTRAINTS =
+    private static final Set<String> CONSTRAINT_KEYWORDS =
             Set.of("constraint", "primary", "unique", "foreign", "check");
 
     /// Their UUID functions are always available, and their other functions are refused when used.
-    private static final Set<String> EXTENSIONS = Set.of("uuid-ossp", "pgcrypto");
+    private static final Set<String> SUPPORTED_EXTENSIONS = Set.of("uuid-ossp", "pgcrypto");
 
-    static boolean isOne(Clause statement) {
+    static boolean isDdl(Clause statement) {
         return Set.of("create", "alter", "drop", "comment").contains(statement.get(0).text());
     }
 
-    private int kindAt() {
+    private int objectKindIndex() {
         return statement.skip(statement.skip(1, "or", "replace"), "unique");
     }
 
-    String tag() {
+    String commandTag() {
         var verb = statement.get(0).text();
-        return (verb.equals("comment") ? verb : verb + " " + statement.get(kindAt()).text())
+        return (verb.equals("comment")
+                        ? verb
+                        : verb + " " + statement.get(objectKindIndex()).text())
                 .toUpperCase(Locale.ROOT);
     }
 
@@ -38,19 +40,22 @@ record SchemaStatement(Clause statement, Dialect dialect) {
             }
         });
         int name =
-                statement.skip(statement.skip(kindAt() + 1, "if", "not", "exists"), "if", "exists");
-        return switch (tag()) {
+                statement.skip(
+                        statement.skip(objectKindIndex() + 1, "if", "not", "exists"),
+                        "if",
+                        "exists");
+        return switch (commandTag()) {
             case "CREATE TABLE" -> List.of(createTable(name));
             case "ALTER TABLE" -> alterTable(statement.skip(name, "only"));
             case "CREATE INDEX" -> List.of(createIndex());
             case "CREATE EXTENSION" -> {
-                if (!EXTENSIONS.contains(statement.get(name).text())) {
+                if (!SUPPORTED_EXTENSIONS.contains(statement.get(name).text())) {
                     throw SqlError.unsupported("the extension " + statement.get(name).text());
                 }
                 yield List.of();
             }
             case "COMMENT" -> List.of();
-            case "CREATE SEQUENCE", "ALTER SEQUENCE" -> List.of(sequence());
+            case "CREATE SEQUENCE", "ALTER SEQUENCE" -> List.of(translateSequence());
             case "CREATE TYPE",
                     "CREATE SCHEMA",
                     "CREATE VIEW",
@@ -62,63 +67,67 @@ record SchemaStatement(Clause statement, Dialect dialect) {
                     "DROP SCHEMA",
                     "DROP VIEW" ->
                     List.of(dialect.translate(statement.without("concurrently")));
-            default -> throw SqlError.unsupported(tag() + " statements");
+            default -> throw SqlError.unsupported(commandTag() + " statements");
         };
     }
 
-    private String sequence() {
+    private String translateSequence() {
         int start = statement.find("start") + 1;
         var standard =
-                start < statement.size() && !statement.has(start, "with")
+                start < statement.size() && !statement.matchesAt(start, "with")
                         ? statement.replace(start, start, SqlToken.translated("WITH"))
                         : statement;
         return dialect.translate(standard);
     }
 
-    private int afterName(int at) {
-        return statement.has(at + 1, ".") ? at + 3 : at + 1;
+    private int indexAfterName(int at) {
+        return statement.matchesAt(at + 1, ".") ? at + 3 : at + 1;
     }
 
     private String createTable(int name) {
-        int body = afterName(name);
+        int body = indexAfterName(name);
         if (!statement.get(body).isParentheses()) {
             return dialect.translate(statement);
         }
         var elements = new StringJoiner(", ", " (", ") ");
-        statement.get(body).inner().split(",").forEach(it -> elements.add(element(it)));
+        statement
+                .get(body)
+                .inner()
+                .split(",")
+                .forEach(it -> elements.add(translateTableElement(it)));
         return dialect.translate(statement.slice(0, body))
                 + elements
-                + dialect.translate(statement.from(body + 1));
+                + dialect.translate(statement.sliceFrom(body + 1));
     }
 
     /// A column or a constraint of a table.
-    private String element(Clause element) {
-        if (CONSTRAINTS.stream().anyMatch(element.get(0)::is)) {
+    private String translateTableElement(Clause element) {
+        if (CONSTRAINT_KEYWORDS.stream().anyMatch(element.get(0)::is)) {
             return dialect.translate(element);
         }
         var type = dialect.type(element, 1);
-        var rest = element.from(type.end());
+        var rest = element.sliceFrom(type.end());
         int value = rest.find("default") + 1;
         if (type.sql().endsWith("ARRAY")
                 && rest.get(value).type() == SqlToken.Type.STRING
-                && !rest.has(value + 1, "::")) {
+                && !rest.matchesAt(value + 1, "::")) {
             rest =
                     rest.replace(
                             value,
                             value + 1,
-                            SqlToken.translated(Dialect.array(rest.get(value).text())));
+                            SqlToken.translated(Dialect.arrayLiteral(rest.get(value).text())));
         }
         return Dialect.quoted(element.get(0).text())
                 + " "
                 + type.sql()
                 + " "
-                + dialect.translate(ordered(rest.without("stored")));
+                + dialect.translate(reorderColumnOptions(rest.without("stored")));
     }
 
     /// H2 wants a column's default or generation before its constraints.
-    private static Clause ordered(Clause options) {
+    private static Clause reorderColumnOptions(Clause options) {
         int start = options.findAny("generated", "default");
-        if (start == options.size() || options.has(start - 1, "set")) {
+        if (start == options.size() || options.matchesAt(start - 1, "set")) {
             return options;
         }
         int end = start + 2;
@@ -134,18 +143,19 @@ record SchemaStatement(Clause statement, Dialect dialect) {
 
     /// H2 takes one action in a statement.
     private List<String> alterTable(int name) {
-        var table = dialect.translate(statement.slice(0, afterName(name)).without("only")) + " ";
+        var table =
+                dialect.translate(statement.slice(0, indexAfterName(name)).without("only")) + " ";
         var statements = new ArrayList<String>();
-        for (var action : statement.from(afterName(name)).split(",")) {
+        for (var action : statement.sliceFrom(indexAfterName(name)).split(",")) {
             int column = action.skip(action.skip(1, "column"), "if", "not", "exists");
             int type = action.skip(column + 1, "set", "data");
-            if (action.has(0, "add")) {
+            if (action.matchesAt(0, "add")) {
                 statements.add(
                         table
                                 + dialect.translate(action.slice(0, column))
                                 + " "
-                                + element(action.from(column)));
-            } else if (action.has(0, "alter") && action.has(type, "type")) {
+                                + translateTableElement(action.sliceFrom(column)));
+            } else if (action.matchesAt(0, "alter") && action.matchesAt(type, "type")) {
                 var target = dialect.type(action, type + 1);
                 statements.add(
                         table
@@ -154,8 +164,8 @@ record SchemaStatement(Clause statement, Dialect dialect) {
                                 + " SET DATA TYPE "
                                 + target.sql()
                                 + " "
-                                + dialect.translate(action.from(target.end())));
-            } else if (!action.has(0, "owner", "to")) {
+                                + dialect.translate(action.sliceFrom(target.end())));
+            } else if (!action.matchesAt(0, "owner", "to")) {
                 statements.add(table + dialect.translate(action));
             }
         }
@@ -167,15 +177,16 @@ record SchemaStatement(Clause statement, Dialect dialect) {
         var index = statement.without("concurrently");
         int on = index.find("on");
         var table = index.tableAt(on + 1);
-        int list = index.has(table.end(), "using") ? table.end() + 2 : table.end();
+        int list = index.matchesAt(table.end(), "using") ? table.end() + 2 : table.end();
         var columns = index.get(list).inner();
         boolean isPlain =
                 columns.split(",").stream()
                         .allMatch(it ->
                                 it.size() == 1 && it.get(0).isName()
                                         || it.size() == 2
-                                                && (it.has(1, "asc") || it.has(1, "desc")));
-        if (index.has(1, "unique")
+                                                && (it.matchesAt(1, "asc")
+                                                        || it.matchesAt(1, "desc")));
+        if (index.matchesAt(1, "unique")
                 && (!isPlain || index.contains("where") || index.contains("nulls"))) {
             throw SqlError.unsupported("unique indexes with expressions or predicates");
         }

@@ -20,7 +20,7 @@ final class SessionSettings {
     static final String ISOLATION = "transaction_isolation";
     static final String READ_ONLY = "transaction_read_only";
 
-    private static final Map<String, String> CHANGEABLE =
+    private static final Map<String, String> MUTABLE_DEFAULTS =
             Map.ofEntries(
                     Map.entry("application_name", ""),
                     Map.entry("client_min_messages", "notice"),
@@ -34,7 +34,7 @@ final class SessionSettings {
                     Map.entry("statement_timeout", "0"),
                     Map.entry("timezone", "UTC"));
 
-    private static final Map<String, String> FIXED =
+    private static final Map<String, String> FIXED_SETTINGS =
             Map.ofEntries(
                     Map.entry("client_encoding", "UTF8"),
                     Map.entry("datestyle", "ISO, MDY"),
@@ -48,7 +48,7 @@ final class SessionSettings {
                     Map.entry("standard_conforming_strings", "on"),
                     Map.entry("synchronous_commit", "on"));
 
-    private final Map<String, String> initial = new HashMap<>(CHANGEABLE);
+    private final Map<String, String> initial = new HashMap<>(MUTABLE_DEFAULTS);
     private final Map<String, String> committed = new HashMap<>();
     private final Map<String, String> pending = new HashMap<>();
     private final Map<String, String> local = new HashMap<>();
@@ -66,17 +66,18 @@ final class SessionSettings {
         var text = value == null ? initial.getOrDefault(name, "") : value;
         if (name.equals(ISOLATION) || name.equals(READ_ONLY)) {
             local.put(name, text.toLowerCase(Locale.ROOT));
-        } else if (CHANGEABLE.containsKey(name) || name.contains(".")) {
+        } else if (MUTABLE_DEFAULTS.containsKey(name) || name.contains(".")) {
             if (name.endsWith("_timeout")) {
-                duration(text);
+                parseDuration(text);
             } else if (name.equals("timezone")) {
                 zone(text);
             }
             local.remove(name);
             (isLocal ? local : pending)
                     .put(name, name.startsWith("default_") ? text.toLowerCase(Locale.ROOT) : text);
-        } else if (!FIXED.containsKey(name)
-                || !FIXED.get(name)
+        } else if (!FIXED_SETTINGS.containsKey(name)
+                || !FIXED_SETTINGS
+                        .get(name)
                         .regionMatches(
                                 true,
                                 0,
@@ -89,7 +90,7 @@ final class SessionSettings {
 
     void resetAll() {
         all().keySet().stream()
-                .filter(it -> CHANGEABLE.containsKey(it) || it.contains("."))
+                .filter(it -> MUTABLE_DEFAULTS.containsKey(it) || it.contains("."))
                 .forEach(name -> set(name, null, false));
     }
 
@@ -103,7 +104,7 @@ final class SessionSettings {
 
     String show(String parameter) {
         var name = parameter.toLowerCase(Locale.ROOT);
-        for (var values : List.of(local, pending, committed, initial, FIXED)) {
+        for (var values : List.of(local, pending, committed, initial, FIXED_SETTINGS)) {
             if (values.containsKey(name)) {
                 return values.get(name);
             }
@@ -117,7 +118,7 @@ final class SessionSettings {
     }
 
     SortedMap<String, String> all() {
-        var all = new TreeMap<>(FIXED);
+        var all = new TreeMap<>(FIXED_SETTINGS);
         List.of(initial, committed, pending, local).forEach(all::putAll);
         return all;
     }
@@ -128,13 +129,13 @@ final class SessionSettings {
 
     /// Zero if there is none.
     Duration timeout(String name) {
-        return duration(show(name));
+        return parseDuration(show(name));
     }
 
-    private static Duration duration(String text) {
+    private static Duration parseDuration(String text) {
         return text.equals("0")
                 ? Duration.ZERO
-                : TextFormat.duration(
+                : TextFormat.parseInterval(
                         text.chars().allMatch(Character::isDigit) ? text + "ms" : text);
     }
 

@@ -28,15 +28,15 @@ final class SharedDatabase {
     private final List<SqlSession> sessions = new ArrayList<>();
 
     /// The wait-for graph: for each waiting session, the sessions that may hold its lock.
-    private final Map<SqlSession, List<SqlSession>> waiting = new LinkedHashMap<>();
+    private final Map<SqlSession, List<SqlSession>> waitForGraph = new LinkedHashMap<>();
 
     /// Guards all state. It is not held during `fsync`, so a slow disk does not stall readers.
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock stateLock = new ReentrantLock(true);
 
-    private final Condition released = turn.newCondition();
+    private final Condition lockReleased = stateLock.newCondition();
 
-    /// Orders commits and guards the log. It is taken before [#turn].
-    private final ReentrantLock committing = new ReentrantLock(true);
+    /// Orders commits and guards the log. It is taken before [#stateLock].
+    private final ReentrantLock commitLock = new ReentrantLock(true);
 
     /// Null until it is recovered from the log.
     private H2Engine engine;
@@ -61,50 +61,50 @@ final class SharedDatabase {
         return engine;
     }
 
-    boolean isCurrent(H2Engine other) {
+    boolean isCurrentEngine(H2Engine other) {
         return engine == other;
     }
 
-    <T> T inTurn(Supplier<T> action) {
-        turn.lock();
+    <T> T callWithLock(Supplier<T> action) {
+        stateLock.lock();
         try {
             return action.get();
         } finally {
-            turn.unlock();
+            stateLock.unlock();
         }
     }
 
-    void doInTurn(Runnable action) {
-        inTurn(() -> {
+    void runWithLock(Runnable action) {
+        callWithLock(() -> {
             action.run();
             return null;
         });
     }
 
-    void join(SqlSession session) {
-        if (inTurn(() -> engine == null)) {
-            whileCommitting(() -> {
+    void addSession(SqlSession session) {
+        if (callWithLock(() -> engine == null)) {
+            withCommitLock(() -> {
                 if (engine == null) {
                     reload();
                 }
             });
         }
-        doInTurn(() -> sessions.add(session));
+        runWithLock(() -> sessions.add(session));
     }
 
-    void leave(SqlSession session) {
+    void removeSession(SqlSession session) {
         sessions.remove(session);
         advisoryLocks.releaseAll(session, false);
         wakeWaitersOf(session);
     }
 
-    List<SqlSession> others(SqlSession session) {
+    List<SqlSession> otherSessions(SqlSession session) {
         return sessions.stream().filter(other -> other != session && other.isActive()).toList();
     }
 
     /// Repeats an attempt until no lock blocks it.
     <T> T run(SqlSession session, Supplier<T> attempt) {
-        return inTurn(() -> {
+        return callWithLock(() -> {
             while (true) {
                 try {
                     return attempt.get();
@@ -125,10 +125,10 @@ final class SharedDatabase {
         }
         long timeout = session.settings().timeout("lock_timeout").toNanos();
         long start = System.nanoTime();
-        waiting.put(session, holders);
+        waitForGraph.put(session, holders);
         try {
             long check = DEADLOCK_TIMEOUT;
-            while (waiting.containsKey(session)) {
+            while (waitForGraph.containsKey(session)) {
                 long waited = System.nanoTime() - start;
                 if (timeout > 0 && waited >= timeout) {
                     throw new SqlError("55P03", "canceling statement due to lock timeout");
@@ -142,14 +142,14 @@ final class SharedDatabase {
                 pause(session, (timeout > 0 ? Math.min(timeout, check) : check) - waited);
             }
         } finally {
-            waiting.remove(session);
+            waitForGraph.remove(session);
         }
     }
 
     /// Lets other sessions run for at most this time, unless the statement is cancelled.
     void pause(SqlSession session, long nanos) {
         try {
-            released.awaitNanos(Math.min(nanos, session.nanosLeft()));
+            lockReleased.awaitNanos(Math.min(nanos, session.nanosLeft()));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -158,42 +158,42 @@ final class SharedDatabase {
     /// Whether everyone who could end its wait is waiting too, and someone waits for it.
     private boolean isDeadlocked(SqlSession session) {
         var reached = new HashSet<SqlSession>();
-        var next = new ArrayDeque<>(waiting.get(session));
+        var next = new ArrayDeque<>(waitForGraph.get(session));
         while (!next.isEmpty()) {
             var holder = next.remove();
-            if (!waiting.containsKey(holder)) {
+            if (!waitForGraph.containsKey(holder)) {
                 return false;
             }
             if (reached.add(holder)) {
-                next.addAll(waiting.get(holder));
+                next.addAll(waitForGraph.get(holder));
             }
         }
         return reached.contains(session);
     }
 
     void wakeWaitersOf(SqlSession session) {
-        if (waiting.values().removeIf(holders -> holders.contains(session))) {
-            released.signalAll();
+        if (waitForGraph.values().removeIf(holders -> holders.contains(session))) {
+            lockReleased.signalAll();
         }
     }
 
     /// Has waiting statements check whether they were cancelled.
     void wakeAll() {
-        doInTurn(released::signalAll);
+        runWithLock(lockReleased::signalAll);
     }
 
     /// Makes a transaction durable, and only then visible.
     void commit(SqlSession session, OpenTransaction transaction) {
-        whileCommitting(() -> {
+        withCommitLock(() -> {
             var record =
-                    inTurn(() -> {
-                        session.checkCurrent();
-                        transaction.validate();
-                        if (transaction.hasEscaped()) {
+                    callWithLock(() -> {
+                        session.checkEngineIsCurrent();
+                        transaction.validateSerializable();
+                        if (transaction.wasCommittedByDdl()) {
                             engine.forgetLoggedSequences();
                         }
                         return transaction.redoRecord(
-                                RedoEntries.sequences(engine.movedSequences()));
+                                RedoEntries.encodeSequences(engine.takeChangedSequences()));
                     });
             try {
                 if (record.length > 0) {
@@ -202,18 +202,18 @@ final class SharedDatabase {
             } catch (IOException e) {
                 throw panic(e);
             }
-            doInTurn(() -> {
-                others(session)
-                        .forEach(other -> other.transaction().committedConcurrently(transaction));
-                session.finish(true);
+            runWithLock(() -> {
+                otherSessions(session)
+                        .forEach(other -> other.transaction().recordConcurrentCommit(transaction));
+                session.endTransaction(true);
             });
         });
     }
 
     /// Rolls back a transaction with DDL, by replacing the engine with the log's state.
-    void undoDefinitions(SqlSession session) {
-        whileCommitting(() -> {
-            if (isCurrent(session.h2().engine())) {
+    void rollBackDdl(SqlSession session) {
+        withCommitLock(() -> {
+            if (isCurrentEngine(session.h2().engine())) {
                 reload();
             }
         });
@@ -222,38 +222,38 @@ final class SharedDatabase {
     private void reload() {
         try {
             var records = log.recover();
-            doInTurn(() -> replace(new H2Engine(records)));
+            runWithLock(() -> replaceEngine(new H2Engine(records)));
         } catch (IOException e) {
             throw panic(e);
         }
     }
 
-    private void replace(H2Engine other) {
+    private void replaceEngine(H2Engine other) {
         if (engine != null) {
-            engine.retire();
+            engine.closeAdminSession();
         }
         engine = other;
-        waiting.clear();
-        released.signalAll();
+        waitForGraph.clear();
+        lockReleased.signalAll();
     }
 
     /// Like PostgreSQL, drops all connections and recovers from the log.
     private SqlError panic(IOException e) {
         System.err.println(
                 "PANIC: could not write the redo log of " + name + ": " + e.getMessage());
-        doInTurn(() -> {
-            replace(null);
+        runWithLock(() -> {
+            replaceEngine(null);
             sessions.forEach(SqlSession::terminate);
         });
         return new SqlError(IO_ERROR, "could not write to the log: " + e.getMessage());
     }
 
-    private void whileCommitting(Runnable action) {
-        committing.lock();
+    private void withCommitLock(Runnable action) {
+        commitLock.lock();
         try {
             action.run();
         } finally {
-            committing.unlock();
+            commitLock.unlock();
         }
     }
 }

@@ -6,17 +6,17 @@ final class SqlError extends RuntimeException {
 
     private static final String UNSUPPORTED = "0A000";
 
-    private final String state;
+    private final String sqlState;
     private final String constraint;
 
-    SqlError(String state, String message) {
-        this(state, message, "");
+    SqlError(String sqlState, String message) {
+        this(sqlState, message, "");
     }
 
     /// @param constraint the name of the violated constraint; empty if there is none
-    SqlError(String state, String message, String constraint) {
+    SqlError(String sqlState, String message, String constraint) {
         super(message, null, false, false);
-        this.state = state;
+        this.sqlState = sqlState;
         this.constraint = constraint;
     }
 
@@ -30,11 +30,11 @@ final class SqlError extends RuntimeException {
     }
 
     boolean isUnsupported() {
-        return state.equals(UNSUPPORTED);
+        return sqlState.equals(UNSUPPORTED);
     }
 
-    String state() {
-        return state;
+    String sqlState() {
+        return sqlState;
     }
 
     String constraint() {

@@ -25,7 +25,7 @@ public final class SqlFunctions {
     static final SortedMap<String, String> METHODS = methods();
 
     /// The session whose statement is running; unbound while the redo log is replayed.
-    static final ScopedValue<SqlSession> CALLER = ScopedValue.newInstance();
+    static final ScopedValue<SqlSession> CURRENT_SESSION = ScopedValue.newInstance();
 
     private SqlFunctions() {}
 
@@ -40,12 +40,14 @@ public final class SqlFunctions {
         return Collections.unmodifiableSortedMap(methods);
     }
 
-    static String qualified(String name) {
+    static String qualifiedName(String name) {
         return SCHEMA + ".\"" + name + '"';
     }
 
     public static OffsetDateTime now() {
-        return CALLER.isBound() ? micros(CALLER.get().transaction().start()) : clockTimestamp();
+        return CURRENT_SESSION.isBound()
+                ? truncateToMicros(CURRENT_SESSION.get().transaction().start())
+                : clockTimestamp();
     }
 
     public static OffsetDateTime transactionTimestamp() {
@@ -53,19 +55,19 @@ public final class SqlFunctions {
     }
 
     public static OffsetDateTime clockTimestamp() {
-        return micros(Instant.now());
+        return truncateToMicros(Instant.now());
     }
 
     public static OffsetDateTime statementTimestamp() {
         return clockTimestamp();
     }
 
-    private static OffsetDateTime micros(Instant instant) {
+    private static OffsetDateTime truncateToMicros(Instant instant) {
         return instant.truncatedTo(ChronoUnit.MICROS).atOffset(ZoneOffset.UTC);
     }
 
     public static Duration toInterval(String text) {
-        return text == null ? null : TextFormat.duration(text);
+        return text == null ? null : TextFormat.parseInterval(text);
     }
 
     public static UUID uuidGenerateV4() {
@@ -77,31 +79,31 @@ public final class SqlFunctions {
     }
 
     public static String currentDatabase() {
-        return CALLER.get().database().name();
+        return CURRENT_SESSION.get().database().name();
     }
 
     /// For `current_user`, which H2 reserves.
     public static String sessionRole() {
-        return CALLER.isBound() ? CALLER.get().user() : "";
+        return CURRENT_SESSION.isBound() ? CURRENT_SESSION.get().user() : "";
     }
 
     public static String currentSetting(String name) {
-        return CALLER.get().settings().show(name);
+        return CURRENT_SESSION.get().settings().show(name);
     }
 
     public static String currentSetting(String name, boolean mayBeMissing) {
         return mayBeMissing && name.contains(".")
-                ? CALLER.get().settings().all().get(name)
+                ? CURRENT_SESSION.get().settings().all().get(name)
                 : currentSetting(name);
     }
 
     public static String setConfig(String name, String value, boolean isLocal) {
-        CALLER.get().settings().set(name, value, isLocal);
+        CURRENT_SESSION.get().settings().set(name, value, isLocal);
         return value;
     }
 
     public static int pgBackendPid() {
-        return CALLER.get().id();
+        return CURRENT_SESSION.get().id();
     }
 
     public static boolean pgIsInRecovery() {
@@ -109,7 +111,7 @@ public final class SqlFunctions {
     }
 
     public static String pgSleep(double seconds) {
-        CALLER.get().sleepAfterStatement(Duration.ofNanos((long) (seconds * 1e9)));
+        CURRENT_SESSION.get().sleepAfterStatement(Duration.ofNanos((long) (seconds * 1e9)));
         return "";
     }
 
@@ -124,7 +126,8 @@ public final class SqlFunctions {
     public static long setval(String name, long value, boolean isCalled) {
         var table = SqlLexer.statements(name).getFirst().tableAt(0);
         var sequence =
-                CALLER.get()
+                CURRENT_SESSION
+                        .get()
                         .h2()
                         .sequence(table.schema(), table.name())
                         .orElseThrow(() ->
@@ -143,7 +146,8 @@ public final class SqlFunctions {
     public static String pgGetSerialSequence(String name, String column) {
         var table = SqlLexer.statements(name).getFirst().tableAt(0);
         var sequence =
-                CALLER.get()
+                CURRENT_SESSION
+                        .get()
                         .h2()
                         .table(table.schema(), table.name())
                         .getColumn(column)
@@ -152,41 +156,41 @@ public final class SqlFunctions {
     }
 
     public static String pgAdvisoryLock(Long... key) {
-        locks().acquire(CALLER.get(), List.of(key), false);
+        locks().acquire(CURRENT_SESSION.get(), List.of(key), false);
         return "";
     }
 
     public static String pgAdvisoryXactLock(Long... key) {
-        locks().acquire(CALLER.get(), List.of(key), true);
+        locks().acquire(CURRENT_SESSION.get(), List.of(key), true);
         return "";
     }
 
     public static boolean pgTryAdvisoryLock(Long... key) {
-        return locks().tryAcquire(CALLER.get(), List.of(key), false);
+        return locks().tryAcquire(CURRENT_SESSION.get(), List.of(key), false);
     }
 
     public static boolean pgTryAdvisoryXactLock(Long... key) {
-        return locks().tryAcquire(CALLER.get(), List.of(key), true);
+        return locks().tryAcquire(CURRENT_SESSION.get(), List.of(key), true);
     }
 
     public static boolean pgAdvisoryUnlock(Long... key) {
-        CALLER.get().database().wakeWaitersOf(CALLER.get());
-        return locks().release(CALLER.get(), List.of(key));
+        CURRENT_SESSION.get().database().wakeWaitersOf(CURRENT_SESSION.get());
+        return locks().release(CURRENT_SESSION.get(), List.of(key));
     }
 
     public static String pgAdvisoryUnlockAll() {
-        CALLER.get().database().wakeWaitersOf(CALLER.get());
-        locks().releaseAll(CALLER.get(), false);
+        CURRENT_SESSION.get().database().wakeWaitersOf(CURRENT_SESSION.get());
+        locks().releaseAll(CURRENT_SESSION.get(), false);
         return "";
     }
 
     private static AdvisoryLocks locks() {
-        return CALLER.get().database().advisoryLocks();
+        return CURRENT_SESSION.get().database().advisoryLocks();
     }
 
     /// The catalog has only built-in types, which are always visible.
     public static boolean pgTypeIsVisible(int type) {
-        return PgType.withOid(type).isPresent() || type == SystemCatalog.NAME_TYPE;
+        return PgType.fromOid(type).isPresent() || type == SystemCatalog.NAME_TYPE_OID;
     }
 
     /// There are no temporary schemas.

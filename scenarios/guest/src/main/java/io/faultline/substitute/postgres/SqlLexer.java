@@ -14,82 +14,87 @@ final class SqlLexer {
     private static final String OPERATOR_CHARACTERS = "+-*/<>=~!@#%^&|`?";
 
     private final String text;
-    private int at;
+    private int position;
 
     private SqlLexer(String text) {
         this.text = text;
     }
 
     static List<Clause> statements(String text) {
-        return new SqlLexer(text).until('\0').split(";");
+        return new SqlLexer(text).readUntil('\0').split(";");
     }
 
-    private Clause until(char close) {
+    private Clause readUntil(char close) {
         var tokens = new ArrayList<SqlToken>();
         for (skipBlanks(); peek(0) != close; skipBlanks()) {
-            if (at >= text.length() || peek(0) == ')' || peek(0) == ']') {
+            if (position >= text.length() || peek(0) == ')' || peek(0) == ']') {
                 throw new SqlError("42601", "syntax error: unbalanced parentheses");
             }
-            tokens.add(token());
+            tokens.add(readToken());
         }
-        at++;
+        position++;
         return new Clause(tokens);
     }
 
     private char peek(int ahead) {
-        return at + ahead < text.length() ? text.charAt(at + ahead) : '\0';
+        return position + ahead < text.length() ? text.charAt(position + ahead) : '\0';
     }
 
-    private String take(IntPredicate accepts) {
-        int start = at;
-        while (at < text.length() && accepts.test(peek(0))) {
-            at++;
+    private String takeWhile(IntPredicate accepts) {
+        int start = position;
+        while (position < text.length() && accepts.test(peek(0))) {
+            position++;
         }
-        return text.substring(start, at);
+        return text.substring(start, position);
     }
 
     private boolean isAtComment() {
-        return text.startsWith("--", at) || text.startsWith("/*", at);
+        return text.startsWith("--", position) || text.startsWith("/*", position);
     }
 
     private void skipBlanks() {
-        for (take(Character::isWhitespace); isAtComment(); take(Character::isWhitespace)) {
+        for (takeWhile(Character::isWhitespace);
+                isAtComment();
+                takeWhile(Character::isWhitespace)) {
             if (peek(0) == '-') {
-                take(c -> c != '\n');
+                takeWhile(c -> c != '\n');
             } else {
                 int depth = 0;
                 do {
-                    int change = text.startsWith("/*", at) ? 1 : text.startsWith("*/", at) ? -1 : 0;
+                    int change =
+                            text.startsWith("/*", position)
+                                    ? 1
+                                    : text.startsWith("*/", position) ? -1 : 0;
                     depth += change;
-                    at += change == 0 ? 1 : 2;
-                } while (depth > 0 && at < text.length());
+                    position += change == 0 ? 1 : 2;
+                } while (depth > 0 && position < text.length());
             }
         }
     }
 
-    private SqlToken token() {
+    private SqlToken readToken() {
         char first = peek(0);
         if (first == '(' || first == '[') {
-            at++;
+            position++;
             return first == '('
-                    ? SqlToken.parentheses(until(')'))
-                    : new SqlToken(Type.BRACKETS, "", until(']'));
+                    ? SqlToken.parentheses(readUntil(')'))
+                    : new SqlToken(Type.BRACKETS, "", readUntil(']'));
         }
         if (first == '\'' || first == '"') {
-            return new SqlToken(first == '"' ? Type.QUOTED : Type.STRING, quoted(false));
+            return new SqlToken(first == '"' ? Type.QUOTED : Type.STRING, readQuoted(false));
         }
         if ((first == 'e' || first == 'E') && peek(1) == '\'') {
-            at++;
-            return new SqlToken(Type.STRING, quoted(true));
+            position++;
+            return new SqlToken(Type.STRING, readQuoted(true));
         }
         if (Character.isLetter(first) || first == '_') {
-            var word = take(c -> Character.isLetterOrDigit(c) || c == '_' || c == '$');
+            var word = takeWhile(c -> Character.isLetterOrDigit(c) || c == '_' || c == '$');
             return new SqlToken(Type.WORD, word.toLowerCase(Locale.ROOT));
         }
         if (Character.isDigit(first) || first == '.' && Character.isDigit(peek(1))) {
-            return new SqlToken(Type.NUMBER, take(this::continuesNumber));
+            return new SqlToken(Type.NUMBER, takeWhile(this::continuesNumber));
         }
-        return first == '$' ? dollar() : new SqlToken(Type.SYMBOL, symbol());
+        return first == '$' ? readDollarToken() : new SqlToken(Type.SYMBOL, readSymbol());
     }
 
     private boolean continuesNumber(int c) {
@@ -99,11 +104,11 @@ final class SqlLexer {
                 || (c == '+' || c == '-') && Character.toLowerCase(peek(-1)) == 'e';
     }
 
-    private String quoted(boolean hasEscapes) {
-        char quote = text.charAt(at++);
+    private String readQuoted(boolean hasEscapes) {
+        char quote = text.charAt(position++);
         var content = new StringBuilder();
         while (peek(0) != quote || peek(1) == quote) {
-            if (at >= text.length()) {
+            if (position >= text.length()) {
                 throw new SqlError("42601", "unterminated quoted string");
             }
             if (hasEscapes && peek(0) == '\\') {
@@ -112,41 +117,41 @@ final class SqlLexer {
                 }
                 int known = "bfnrt".indexOf(peek(1));
                 content.append(known < 0 ? peek(1) : "\b\f\n\r\t".charAt(known));
-                at += 2;
+                position += 2;
             } else {
                 content.append(peek(0));
-                at += peek(0) == quote ? 2 : 1;
+                position += peek(0) == quote ? 2 : 1;
             }
         }
-        at++;
+        position++;
         return content.toString();
     }
 
-    private SqlToken dollar() {
-        at++;
+    private SqlToken readDollarToken() {
+        position++;
         if (Character.isDigit(peek(0))) {
-            return new SqlToken(Type.PARAMETER, take(Character::isDigit));
+            return new SqlToken(Type.PARAMETER, takeWhile(Character::isDigit));
         }
-        var tag = "$" + take(c -> c != '$') + "$";
-        int start = at + 1;
+        var tag = "$" + takeWhile(c -> c != '$') + "$";
+        int start = position + 1;
         int end = text.indexOf(tag, start);
         if (end < 0) {
             throw new SqlError("42601", "unterminated dollar-quoted string");
         }
-        at = end + tag.length();
+        position = end + tag.length();
         return new SqlToken(Type.STRING, text.substring(start, end));
     }
 
-    private String symbol() {
-        int start = at;
+    private String readSymbol() {
+        int start = position;
         if (OPERATOR_CHARACTERS.indexOf(peek(0)) < 0) {
-            at += text.startsWith("::", at) ? 2 : 1;
+            position += text.startsWith("::", position) ? 2 : 1;
         } else {
-            take(c -> OPERATOR_CHARACTERS.indexOf(c) >= 0 && !isAtComment());
-            while (at > start + 1 && (peek(-1) == '+' || peek(-1) == '-')) {
-                at--;
+            takeWhile(c -> OPERATOR_CHARACTERS.indexOf(c) >= 0 && !isAtComment());
+            while (position > start + 1 && (peek(-1) == '+' || peek(-1) == '-')) {
+                position--;
             }
         }
-        return text.substring(start, at);
+        return text.substring(start, position);
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// and ending transactions.
 final class SqlSession {
 
-    private static final Set<String> DATA =
+    private static final Set<String> DATA_STATEMENT_KEYWORDS =
             Set.of(
                     "select",
                     "with",
@@ -78,13 +78,13 @@ final class SqlSession {
     }
 
     void open() {
-        database.join(this);
-        database.doInTurn(this::attach);
+        database.addSession(this);
+        database.runWithLock(this::attachToCurrentEngine);
     }
 
     /// Whether it is in a transaction on the database's current engine.
     boolean isActive() {
-        return transaction != null && database.isCurrent(h2.engine());
+        return transaction != null && database.isCurrentEngine(h2.engine());
     }
 
     boolean isInBlock() {
@@ -102,17 +102,19 @@ final class SqlSession {
 
     StatementResult execute(Clause statement, List<BoundValue> parameters) {
         prepareFor(statement);
-        if (isData(statement)) {
+        if (isDataStatement(statement)) {
             var data = new DataStatement(this, statement, parameters);
             var result =
                     database.run(
                             this,
-                            () -> attempt(statement, data.tablesWrittenOnly(), data::execute));
+                            () ->
+                                    runAtomically(
+                                            statement, data.tablesWrittenOnly(), data::execute));
             sleep();
             return result;
         }
-        if (SchemaStatement.isOne(statement)) {
-            return define(statement);
+        if (SchemaStatement.isDdl(statement)) {
+            return executeDdl(statement);
         }
         return new ControlStatement(this, statement).execute();
     }
@@ -120,19 +122,20 @@ final class SqlSession {
     /// The columns of its result; empty if it returns no rows.
     List<Field> describe(Clause statement, List<BoundValue> parameters) {
         prepareFor(statement);
-        return isData(statement)
+        return isDataStatement(statement)
                 ? database.run(
                         this,
                         () ->
-                                attempt(
+                                runAtomically(
                                         statement,
                                         Set.of(),
                                         new DataStatement(this, statement, parameters)::describe))
                 : new ControlStatement(this, statement).describe();
     }
 
-    private static boolean isData(Clause statement) {
-        return statement.get(0).isParentheses() || DATA.contains(statement.get(0).text());
+    private static boolean isDataStatement(Clause statement) {
+        return statement.get(0).isParentheses()
+                || DATA_STATEMENT_KEYWORDS.contains(statement.get(0).text());
     }
 
     private void prepareFor(Clause statement) {
@@ -143,7 +146,7 @@ final class SqlSession {
                             + " block");
         }
         if (transaction == null) {
-            database.doInTurn(() -> transaction = new OpenTransaction());
+            database.runWithLock(() -> transaction = new OpenTransaction());
         }
         statementStart = System.nanoTime();
         isCancelled = false;
@@ -153,18 +156,18 @@ final class SqlSession {
     /// Runs a statement atomically, and records what it changed.
     ///
     /// @param unread tables that it names but does not read
-    private <T> T attempt(Clause statement, Set<String> unread, Supplier<T> body) {
-        var read = new HashSet<>(enter(statement));
+    private <T> T runAtomically(Clause statement, Set<String> unread, Supplier<T> body) {
+        var read = new HashSet<>(beginStatement(statement));
         read.removeAll(unread);
         var mark = h2.mark();
         try {
-            T result = ScopedValue.where(SqlFunctions.CALLER, this).call(body::get);
-            transaction.read(read);
-            record(h2.changesSince(mark));
+            T result = ScopedValue.where(SqlFunctions.CURRENT_SESSION, this).call(body::get);
+            transaction.tablesRead(read);
+            recordChanges(h2.changesSince(mark));
             return result;
         } catch (RuntimeException e) {
             h2.rollbackTo(mark);
-            if (e instanceof SqlError error && error.state().equals("23505")) {
+            if (e instanceof SqlError error && error.sqlState().equals("23505")) {
                 // PostgreSQL reports a duplicate that an earlier read missed as a failure to
                 // serialize.
                 transaction.checkReads();
@@ -173,7 +176,7 @@ final class SqlSession {
         }
     }
 
-    private void record(List<RowChange> rows) {
+    private void recordChanges(List<RowChange> rows) {
         rows.forEach(transaction::checkUnchanged);
         var changes = rows.stream().filter(RowChange::isWrite).toList();
         if (changes.isEmpty()) {
@@ -181,13 +184,13 @@ final class SqlSession {
         }
         var writes = WriteSet.of(changes, h2.h2());
         if (writes.hasKeys()) {
-            awaitIf(other -> other.breaksForeignKeyWith(writes));
+            blockIfConflicting(other -> other.breaksForeignKeyWith(writes));
         }
-        transaction.wrote(RedoEntries.rows(changes), writes);
+        transaction.recordWrite(RedoEntries.encodeRows(changes), writes);
     }
 
-    private void awaitIf(Predicate<OpenTransaction> conflicts) {
-        for (var other : database.others(this)) {
+    private void blockIfConflicting(Predicate<OpenTransaction> conflicts) {
+        for (var other : database.otherSessions(this)) {
             if (conflicts.test(other.transaction)) {
                 throw new Blocked(other::equals);
             }
@@ -197,25 +200,25 @@ final class SqlSession {
     /// Readies H2 for a statement.
     ///
     /// @return the tables that the statement may use
-    private Set<String> enter(Clause statement) {
-        attach();
+    private Set<String> beginStatement(Clause statement) {
+        attachToCurrentEngine();
         if (!transaction.hasStarted()) {
-            transaction.startAt(settings.show(SessionSettings.ISOLATION));
+            transaction.startWithIsolation(settings.show(SessionSettings.ISOLATION));
             // A savepoint may already have begun H2's transaction, which has no changes yet.
             h2.begin(transaction.keepsSnapshot());
         }
-        h2.searchIn(settings.searchPath(user));
+        h2.setSearchPath(settings.searchPath(user));
         if (!zone.equals(settings.show("timezone"))) {
             zone = settings.show("timezone");
             h2.h2().setTimeZone(TimeZoneProvider.ofId(settings.zone().getId()));
         }
         var names = namesIn(statement);
-        awaitIf(other -> other.locksAnyOf(names));
+        blockIfConflicting(other -> other.locksAnyOf(names));
         if (names.contains("nextval") || names.contains("setval")) {
-            transaction.usedSequences();
+            transaction.markSequencesUsed();
         }
         var tables = tablesAmong(names);
-        transaction.named(tables);
+        transaction.tablesReferenced(tables);
         return tables;
     }
 
@@ -241,29 +244,29 @@ final class SqlSession {
                 .collect(Collectors.toSet());
     }
 
-    private StatementResult define(Clause statement) {
+    private StatementResult executeDdl(Clause statement) {
         var definition = new SchemaStatement(statement, new Dialect(this, List.of()));
-        checkWritable(definition.tag());
-        for (var sql : database.inTurn(definition::translate)) {
+        checkWritable(definition.commandTag());
+        for (var sql : database.callWithLock(definition::translate)) {
             database.run(
                     this,
                     () -> {
-                        enter(statement);
+                        beginStatement(statement);
                         if (h2.holdsLocks()) {
-                            transaction.escaped();
+                            transaction.markCommittedByDdl();
                         }
                         var redo =
-                                ScopedValue.where(SqlFunctions.CALLER, this)
-                                        .call(() -> h2.define(sql));
+                                ScopedValue.where(SqlFunctions.CURRENT_SESSION, this)
+                                        .call(() -> h2.executeDdl(sql));
                         if (redo.isPresent()) {
-                            transaction.escaped();
-                            transaction.named(tablesAmong(namesIn(statement)));
-                            transaction.wrote(redo.get(), WriteSet.EMPTY);
+                            transaction.markCommittedByDdl();
+                            transaction.tablesReferenced(tablesAmong(namesIn(statement)));
+                            transaction.recordWrite(redo.get(), WriteSet.EMPTY);
                         }
                         return redo;
                     });
         }
-        return StatementResult.of(definition.tag());
+        return StatementResult.of(definition.commandTag());
     }
 
     void checkWritable(String command) {
@@ -274,15 +277,15 @@ final class SqlSession {
     }
 
     /// Follows the database to a new engine, if the transaction has nothing in the old one.
-    private void attach() {
+    private void attachToCurrentEngine() {
         var engine = database.engine();
         if (h2 == null || h2.engine() != engine) {
             if (transaction != null
                     && transaction.hasStarted()
                     && (h2.holdsLocks()
-                            || transaction.hasEscaped()
+                            || transaction.wasCommittedByDdl()
                             || transaction.keepsSnapshot())) {
-                checkCurrent();
+                checkEngineIsCurrent();
             }
             if (h2 != null) {
                 h2.close();
@@ -292,7 +295,7 @@ final class SqlSession {
         }
     }
 
-    void checkCurrent() {
+    void checkEngineIsCurrent() {
         if (h2.engine() != database.engine()) {
             throw SqlError.serializationFailure("a concurrent rollback of DDL");
         }
@@ -305,7 +308,7 @@ final class SqlSession {
     private void sleep() {
         long end = System.nanoTime() + sleep.toNanos();
         while (sleep.isPositive() && end - System.nanoTime() > 0) {
-            database.doInTurn(() -> database.pause(this, end - System.nanoTime()));
+            database.runWithLock(() -> database.pause(this, end - System.nanoTime()));
         }
     }
 
@@ -339,15 +342,15 @@ final class SqlSession {
     }
 
     void savepoint(String name) {
-        database.doInTurn(() -> {
-            attach();
-            transaction.savepoint(name, h2.mark());
+        database.runWithLock(() -> {
+            attachToCurrentEngine();
+            transaction.addSavepoint(name, h2.mark());
         });
     }
 
     void rollbackTo(String name) {
-        database.doInTurn(() -> {
-            checkCurrent();
+        database.runWithLock(() -> {
+            checkEngineIsCurrent();
             transaction.rollbackTo(name, h2);
             database.wakeWaitersOf(this);
         });
@@ -361,13 +364,13 @@ final class SqlSession {
         }
     }
 
-    /// If it fails, the caller must call [#fail].
+    /// If it fails, the caller must call [#abortAfterError].
     void commit() {
         isInBlock = false;
         if (transaction.needsLogging()) {
             database.commit(this, transaction);
         } else {
-            database.doInTurn(() -> finish(true));
+            database.runWithLock(() -> endTransaction(true));
         }
     }
 
@@ -379,10 +382,10 @@ final class SqlSession {
 
     /// Aborts the transaction after an error. Its locks are released at once, but a block refuses
     /// statements until the client ends it.
-    void fail() {
+    void abortAfterError() {
         hasFailed = isInBlock;
         if (isInBlock && transaction != null && transaction.hasSavepoints()) {
-            database.doInTurn(() -> {
+            database.runWithLock(() -> {
                 transaction.abortSubtransaction(h2);
                 database.wakeWaitersOf(this);
             });
@@ -394,17 +397,17 @@ final class SqlSession {
     private void abort() {
         if (transaction != null) {
             try {
-                if (transaction.hasEscaped()) {
-                    database.undoDefinitions(this);
+                if (transaction.wasCommittedByDdl()) {
+                    database.rollBackDdl(this);
                 }
             } finally {
-                database.doInTurn(() -> finish(false));
+                database.runWithLock(() -> endTransaction(false));
             }
         }
     }
 
     /// Ends the transaction in H2, and releases its locks.
-    void finish(boolean isCommitted) {
+    void endTransaction(boolean isCommitted) {
         if (isCommitted) {
             h2.commit();
         } else {
@@ -420,8 +423,8 @@ final class SqlSession {
         try {
             abort();
         } finally {
-            database.doInTurn(() -> {
-                database.leave(this);
+            database.runWithLock(() -> {
+                database.removeSession(this);
                 if (h2 != null) {
                     h2.close();
                 }

@@ -17,7 +17,7 @@ record StatementResult(List<Field> columns, List<Value[]> rows, String tag) {
         return new StatementResult(List.of(), List.of(), tag);
     }
 
-    StatementResult tagged(String other) {
+    StatementResult withTag(String other) {
         return new StatementResult(columns, rows, other);
     }
 }

@@ -16,49 +16,51 @@ import java.util.StringJoiner;
 record SystemCatalog(SqlSession session) {
 
     /// Occurs in every query that reads the catalog.
-    static final String MARKER = "faultline_catalog";
+    static final String CATALOG_QUERY_MARKER = "faultline_catalog";
 
-    static final int NAME_TYPE = 19;
+    static final int NAME_TYPE_OID = 19;
 
-    private static final int CATALOG_SCHEMA = 11;
+    private static final int CATALOG_SCHEMA_OID = 11;
     private static final int FIRST_USER_OID = 16_384;
 
     /// The relation as a subquery; empty if it is not supported.
     Optional<String> relation(String name) {
         return Optional.ofNullable(
                 switch (name) {
-                    case "pg_namespace" -> table("oid,nspname", namespaces());
-                    case "pg_class" -> table("oid,relname,relnamespace,relkind", classes());
-                    case "pg_tables" -> table("schemaname,tablename", tables());
+                    case "pg_namespace" -> constantTable("oid,nspname", namespaces());
+                    case "pg_class" -> constantTable("oid,relname,relnamespace,relkind", classes());
+                    case "pg_tables" -> constantTable("schemaname,tablename", tables());
                     case "pg_attribute" ->
-                            table(
+                            constantTable(
                                     "attrelid,attname,attnum,atttypid,atttypmod,attlen,attnotnull,attisdropped,attidentity,attgenerated",
                                     attributes());
-                    case "pg_attrdef" -> table("adrelid,adnum,adbin", defaults());
+                    case "pg_attrdef" -> constantTable("adrelid,adnum,adbin", defaults());
                     case "pg_type" ->
-                            table(
+                            constantTable(
                                     "oid,typname,typnamespace,typtype,typcategory,typinput,typelem,typarray,typlen,typdelim,typbasetype,typtypmod,typnotnull,typrelid",
                                     types());
-                    case "pg_settings" -> table("name,setting", settings());
-                    case "pg_roles" -> table("oid,rolname", List.of(List.of(10, session.user())));
+                    case "pg_settings" -> constantTable("name,setting", settings());
+                    case "pg_roles" ->
+                            constantTable("oid,rolname", List.of(List.of(10, session.user())));
                     case "pg_get_keywords" ->
-                            table(
+                            constantTable(
                                     "word",
                                     List.of(
                                             List.of("limit"),
                                             List.of("offset"),
                                             List.of("returning")));
-                    case "pg_depend" -> table("objid,deptype", List.of());
+                    case "pg_depend" -> constantTable("objid,deptype", List.of());
                     case "pg_description" ->
-                            table("objoid,classoid,objsubid,description", List.of());
-                    case "pg_extension" -> table("oid,extname,extnamespace,extowner", List.of());
-                    case "pg_proc" -> table("oid,proname,pronamespace", List.of());
+                            constantTable("objoid,classoid,objsubid,description", List.of());
+                    case "pg_extension" ->
+                            constantTable("oid,extname,extnamespace,extowner", List.of());
+                    case "pg_proc" -> constantTable("oid,proname,pronamespace", List.of());
                     default -> null;
                 });
     }
 
     /// Constant rows as a subquery.
-    static String table(String columns, List<List<?>> rows) {
+    static String constantTable(String columns, List<List<?>> rows) {
         var values = new StringJoiner(", ");
         for (var row : rows) {
             var cells = new StringJoiner(", ", "(", ")");
@@ -73,7 +75,7 @@ record SystemCatalog(SqlSession session) {
         return "(SELECT * FROM (VALUES "
                 + values
                 + ") "
-                + MARKER
+                + CATALOG_QUERY_MARKER
                 + "("
                 + columns
                 + ")"
@@ -90,7 +92,7 @@ record SystemCatalog(SqlSession session) {
 
     private List<List<?>> namespaces() {
         var rows = new ArrayList<List<?>>();
-        rows.add(List.of(CATALOG_SCHEMA, "pg_catalog"));
+        rows.add(List.of(CATALOG_SCHEMA_OID, "pg_catalog"));
         engine().schemas().forEach(schema -> rows.add(List.of(oid(schema), schema.getName())));
         return rows;
     }
@@ -152,9 +154,9 @@ record SystemCatalog(SqlSession session) {
         var rows = new ArrayList<List<?>>();
         rows.add(
                 List.of(
-                        NAME_TYPE,
+                        NAME_TYPE_OID,
                         "name",
-                        CATALOG_SCHEMA,
+                        CATALOG_SCHEMA_OID,
                         "b",
                         "S",
                         "",
@@ -171,7 +173,7 @@ record SystemCatalog(SqlSession session) {
                     List.of(
                             type.oid(),
                             type.pgName(),
-                            CATALOG_SCHEMA,
+                            CATALOG_SCHEMA_OID,
                             "b",
                             "U",
                             "",
@@ -187,7 +189,7 @@ record SystemCatalog(SqlSession session) {
                     List.of(
                             type.arrayOid(),
                             "_" + type.pgName(),
-                            CATALOG_SCHEMA,
+                            CATALOG_SCHEMA_OID,
                             "b",
                             "A",
                             "pg_catalog.array_in",

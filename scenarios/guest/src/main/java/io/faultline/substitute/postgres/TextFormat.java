@@ -40,7 +40,7 @@ final class TextFormat {
                 text.add(
                         element == ValueNull.INSTANCE
                                 ? "NULL"
-                                : element(write(element, type, session)));
+                                : formatArrayElement(write(element, type, session)));
             }
             return text.toString();
         }
@@ -56,13 +56,13 @@ final class TextFormat {
                     value.convertTo(TypeInfo.TYPE_TIMESTAMP, session)
                             .convertTo(TypeInfo.TYPE_TIMESTAMP_TZ, session)
                             .getString();
-            case INTERVAL -> interval(JSR310Utils.valueToDuration(value));
-            case JSONB -> jsonb(value.getString());
+            case INTERVAL -> formatInterval(JSR310Utils.valueToDuration(value));
+            case JSONB -> formatJsonb(value.getString());
             default -> value.getString();
         };
     }
 
-    private static String element(String text) {
+    private static String formatArrayElement(String text) {
         boolean isPlain =
                 !text.isEmpty()
                         && !text.equalsIgnoreCase("null")
@@ -70,7 +70,7 @@ final class TextFormat {
         return isPlain ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    private static String interval(Duration duration) {
+    private static String formatInterval(Duration duration) {
         var sign = duration.isNegative() ? "-" : "";
         long days = duration.abs().toDays();
         long nanos = duration.abs().minusDays(days).toNanos();
@@ -84,16 +84,16 @@ final class TextFormat {
         return text.toString();
     }
 
-    private static String jsonb(String text) {
+    private static String formatJsonb(String text) {
         try {
-            return jsonb(JSONStringSource.parse(text, new JSONValueTarget()));
+            return formatJsonb(JSONStringSource.parse(text, new JSONValueTarget()));
         } catch (IllegalArgumentException | IllegalStateException _) {
             throw SqlError.unsupported("validating jsonb on input");
         }
     }
 
     /// Keys are ordered by length, and the last of equal keys wins.
-    private static String jsonb(JSONValue value) {
+    private static String formatJsonb(JSONValue value) {
         if (value instanceof JSONObject object) {
             var members =
                     new TreeMap<String, JSONValue>(
@@ -104,14 +104,14 @@ final class TextFormat {
             var text = new StringJoiner(", ", "{", "}");
             members.forEach((key, member) -> {
                 var name = ValueVarchar.get(key).convertTo(TypeInfo.TYPE_JSON).getString();
-                text.add(name + ": " + jsonb(member));
+                text.add(name + ": " + formatJsonb(member));
             });
             return text.toString();
         }
         if (value instanceof JSONArray array) {
             var text = new StringJoiner(", ", "[", "]");
             for (var element : array.getArray()) {
-                text.add(jsonb(element));
+                text.add(formatJsonb(element));
             }
             return text.toString();
         }
@@ -127,7 +127,7 @@ final class TextFormat {
                                     : text.getBytes(StandardCharsets.UTF_8));
             case NUMERIC -> ValueNumeric.getAnyScale(new BigDecimal(text));
             case DATE, TIME, TIMESTAMP -> ValueVarchar.get(withoutZone(text));
-            case INTERVAL -> JSR310Utils.durationToValue(duration(text));
+            case INTERVAL -> JSR310Utils.durationToValue(parseInterval(text));
             default -> ValueVarchar.get(text, session);
         };
     }
@@ -174,7 +174,7 @@ final class TextFormat {
     }
 
     /// Reads an interval such as `1 day 30 minutes` or `00:00:05`. Months have no fixed length.
-    static Duration duration(String text) {
+    static Duration parseInterval(String text) {
         var spaced = new StringBuilder();
         char last = ' ';
         for (char c : text.toLowerCase(Locale.ROOT).toCharArray()) {

@@ -28,24 +28,27 @@ final class Upsert {
     private final TableName name;
     private final Table table;
     private final Clause insert;
-    private final Clause conflict;
-    private final ToLongBiFunction<String, List<BoundValue>> change;
+    private final Clause conflictClause;
+    private final ToLongBiFunction<String, List<BoundValue>> updateExecutor;
 
     /// @param statement without `RETURNING`
-    /// @param change runs an `INSERT` or `UPDATE`, and returns the number of rows
-    Upsert(Dialect dialect, Clause statement, ToLongBiFunction<String, List<BoundValue>> change) {
+    /// @param updateExecutor runs an `INSERT` or `UPDATE`, and returns the number of rows
+    Upsert(
+            Dialect dialect,
+            Clause statement,
+            ToLongBiFunction<String, List<BoundValue>> updateExecutor) {
         this.dialect = dialect;
-        this.change = change;
+        this.updateExecutor = updateExecutor;
         h2 = dialect.session().h2();
         name = statement.tableAt(2);
         table = h2.table(name.schema(), name.name());
         insert = statement.slice(name.end(), statement.find("on", "conflict"));
-        conflict = statement.from(statement.find("on", "conflict") + 2);
+        conflictClause = statement.sliceFrom(statement.find("on", "conflict") + 2);
     }
 
     long execute() {
-        var arbiters = arbiters();
-        boolean updates = conflict.contains("do", "update");
+        var arbiters = arbiterKeys();
+        boolean updates = conflictClause.contains("do", "update");
         var affected = new HashSet<List<Value>>();
         long count = 0;
         for (var row : proposedRows()) {
@@ -74,20 +77,20 @@ final class Upsert {
     }
 
     /// The unique keys on which a conflict is handled.
-    private List<List<Column>> arbiters() {
+    private List<List<Column>> arbiterKeys() {
         var keys = new ArrayList<List<Column>>();
         for (var constraint : table.getConstraints()) {
             if (constraint instanceof ConstraintUnique unique && unique.getTable() == table) {
                 keys.add(Arrays.stream(unique.getColumns()).map(it -> it.column).toList());
-                if (conflict.has(0, "on", "constraint")
-                        && conflict.get(2).text().equals(unique.getName())) {
+                if (conflictClause.matchesAt(0, "on", "constraint")
+                        && conflictClause.get(2).text().equals(unique.getName())) {
                     return List.of(keys.getLast());
                 }
             }
         }
-        if (conflict.has(0, "on", "constraint")) {
+        if (conflictClause.matchesAt(0, "on", "constraint")) {
             throw new SqlError(
-                    "42704", "constraint \"" + conflict.get(2).text() + "\" does not exist");
+                    "42704", "constraint \"" + conflictClause.get(2).text() + "\" does not exist");
         }
         for (var index : table.getIndexes()) {
             var columns =
@@ -103,13 +106,13 @@ final class Upsert {
                 keys.add(columns);
             }
         }
-        if (conflict.has(0, "do", "nothing")) {
+        if (conflictClause.matchesAt(0, "do", "nothing")) {
             return keys;
         }
-        if (!conflict.get(0).isParentheses() || !conflict.has(1, "do")) {
+        if (!conflictClause.get(0).isParentheses() || !conflictClause.matchesAt(1, "do")) {
             throw SqlError.unsupported("this conflict target");
         }
-        var target = Set.copyOf(columns(conflict.get(0).inner()));
+        var target = Set.copyOf(columns(conflictClause.get(0).inner()));
         return List.of(
                 keys.stream()
                         .filter(key -> Set.copyOf(key).equals(target))
@@ -138,41 +141,42 @@ final class Upsert {
 
     /// The rows to insert, with their defaults. As in PostgreSQL, a conflict uses up a serial.
     private List<Row> proposedRows() {
-        boolean hasList = insert.get(0).isParentheses() && !insert.get(0).inner().has(0, "select");
+        boolean hasList =
+                insert.get(0).isParentheses() && !insert.get(0).inner().matchesAt(0, "select");
         var columns = hasList ? columns(insert.get(0).inner()) : List.of(table.getColumns());
-        var source = insert.from(hasList ? 1 : 0);
+        var source = insert.sliceFrom(hasList ? 1 : 0);
         var rows = new ArrayList<Row>();
-        if (source.has(0, "values")) {
-            for (var tuple : source.from(1).split(",")) {
+        if (source.matchesAt(0, "values")) {
+            for (var tuple : source.sliceFrom(1).split(",")) {
                 var expressions = tuple.get(0).inner().split(",");
                 var given = new ArrayList<Column>();
                 var list = new StringJoiner(", ", "SELECT ", "");
                 for (int i = 0; i < expressions.size(); i++) {
-                    if (!expressions.get(i).has(0, "default")) {
+                    if (!expressions.get(i).matchesAt(0, "default")) {
                         given.add(columns.get(i));
                         list.add(dialect.translate(expressions.get(i)));
                     }
                 }
                 rows.add(
-                        complete(
+                        fillDefaults(
                                 given,
                                 h2.query(list.toString(), dialect.parameters()).rows().getFirst()));
             }
         } else {
             h2.query(dialect.translate(source), dialect.parameters())
                     .rows()
-                    .forEach(values -> rows.add(complete(columns, values)));
+                    .forEach(values -> rows.add(fillDefaults(columns, values)));
         }
         return rows;
     }
 
-    private Row complete(List<Column> columns, Value[] values) {
+    private Row fillDefaults(List<Column> columns, Value[] values) {
         var row = table.getTemplateRow();
         try {
             for (int i = 0; i < values.length; i++) {
                 row.setValue(
                         columns.get(i).getColumnId(),
-                        new BoundValue(values[i], "").as(columns.get(i).getType()));
+                        new BoundValue(values[i], "").coerceTo(columns.get(i).getType()));
             }
             table.convertInsertRow(h2.h2(), row, null);
             return row;
@@ -181,20 +185,20 @@ final class Upsert {
         }
     }
 
-    private String proposed(Column column) {
+    private String proposedValueSql(Column column) {
         return Dialect.cast(
                 "?" + (dialect.parameters().size() + column.getColumnId() + 1), column.getType());
     }
 
-    private String matching(List<Column> key) {
+    private String keyCondition(List<Column> key) {
         var condition = new StringJoiner(" AND ", " WHERE ", "");
         key.forEach(column ->
-                condition.add(Dialect.quoted(column.getName()) + " = " + proposed(column)));
+                condition.add(Dialect.quoted(column.getName()) + " = " + proposedValueSql(column)));
         return condition.toString();
     }
 
     private boolean exists(List<Column> key, List<BoundValue> values) {
-        return !h2.query("SELECT 1 FROM " + table.getSQL(0) + matching(key), values)
+        return !h2.query("SELECT 1 FROM " + table.getSQL(0) + keyCondition(key), values)
                 .rows()
                 .isEmpty();
     }
@@ -205,11 +209,11 @@ final class Upsert {
         for (var column : table.getColumns()) {
             if (!column.isGenerated()) {
                 names.add(Dialect.quoted(column.getName()));
-                row.add(proposed(column));
+                row.add(proposedValueSql(column));
             }
         }
         try {
-            return change.applyAsLong(
+            return updateExecutor.applyAsLong(
                     "INSERT INTO "
                             + table.getSQL(0)
                             + names
@@ -218,7 +222,7 @@ final class Upsert {
                     values);
         } catch (SqlError e) {
             boolean isBeyondSnapshot =
-                    e.state().equals("23505")
+                    e.sqlState().equals("23505")
                             && dialect.session()
                                     .transaction()
                                     .missesChangesTo(Set.of(table.getName()));
@@ -227,39 +231,41 @@ final class Upsert {
     }
 
     private long update(List<Column> key, List<BoundValue> values) {
-        var action = withProposed(conflict.from(conflict.find("do", "update") + 2));
+        var action =
+                replaceExcluded(conflictClause.sliceFrom(conflictClause.find("do", "update") + 2));
         int where = action.find("where");
         var condition =
                 where < action.size()
-                        ? " AND (" + dialect.translate(action.from(where + 1)) + ")"
+                        ? " AND (" + dialect.translate(action.sliceFrom(where + 1)) + ")"
                         : "";
-        return change.applyAsLong(
+        return updateExecutor.applyAsLong(
                 "UPDATE "
                         + table.getSQL(0)
                         + " "
                         + Dialect.quoted(name.alias())
                         + " "
                         + dialect.translate(action.slice(0, where))
-                        + matching(key)
+                        + keyCondition(key)
                         + condition,
                 values);
     }
 
     /// Replaces the references to `excluded`.
-    private Clause withProposed(Clause clause) {
+    private Clause replaceExcluded(Clause clause) {
         var tokens = new ArrayList<SqlToken>();
         int at = 0;
         while (at < clause.size()) {
             var token = clause.get(at);
-            if (clause.has(at, "excluded", ".")) {
+            if (clause.matchesAt(at, "excluded", ".")) {
                 tokens.add(
                         SqlToken.translated(
-                                proposed(columns(clause.slice(at + 2, at + 3)).getFirst())));
+                                proposedValueSql(
+                                        columns(clause.slice(at + 2, at + 3)).getFirst())));
                 at += 3;
             } else {
                 tokens.add(
                         token.isParentheses()
-                                ? SqlToken.parentheses(withProposed(token.inner()))
+                                ? SqlToken.parentheses(replaceExcluded(token.inner()))
                                 : token);
                 at++;
             }

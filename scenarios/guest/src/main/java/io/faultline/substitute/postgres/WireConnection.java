@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 /// startup, simple and extended queries, and cancellation.
 final class WireConnection implements Runnable {
 
-    private static final int PROTOCOL = 3 << 16;
+    private static final int PROTOCOL_VERSION = 3 << 16;
     private static final int CANCEL_REQUEST = 80_877_102;
-    private static final int MAX_MESSAGE = 1 << 28;
+    private static final int MAX_MESSAGE_BYTES = 1 << 28;
 
-    private static final List<String> REPORTED =
+    private static final List<String> REPORTED_PARAMETERS =
             List.of(
                     "server_version",
                     "server_encoding",
@@ -51,7 +51,7 @@ final class WireConnection implements Runnable {
         final List<BoundValue> parameters;
         final List<Integer> formats;
         StatementResult result;
-        int sent;
+        int rowsSent;
 
         Portal(Parsed parsed, List<BoundValue> parameters, List<Integer> formats) {
             this.parsed = parsed;
@@ -63,7 +63,7 @@ final class WireConnection implements Runnable {
     private final PostgresServer server;
     private final Socket socket;
     private final int id;
-    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream outputBuffer = new ByteArrayOutputStream();
     private final Map<String, Parsed> statements = new HashMap<>();
     private final Map<String, Portal> portals = new HashMap<>();
 
@@ -74,7 +74,7 @@ final class WireConnection implements Runnable {
     private String sql = "";
 
     /// After an error in the extended protocol, messages are ignored until `Sync`.
-    private boolean isSkipping;
+    private boolean isSkippingUntilSync;
 
     WireConnection(PostgresServer server, Socket socket, int id) {
         this.server = server;
@@ -89,23 +89,23 @@ final class WireConnection implements Runnable {
             socket.setKeepAlive(true);
             in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             try {
-                if (start()) {
+                if (handleStartup()) {
                     serve();
                 }
             } catch (SocketTimeoutException _) {
-                error(
+                sendError(
                         "FATAL",
                         new SqlError(
                                 "25P03",
                                 "terminating connection due to idle-in-transaction timeout"));
             } catch (RuntimeException e) {
-                error("FATAL", asSqlError(e));
+                sendError("FATAL", asSqlError(e));
             }
             flush();
         } catch (IOException _) {
             // The client is gone, and its transaction is rolled back below.
         } finally {
-            server.forget(id);
+            server.removeSession(id);
             close();
         }
     }
@@ -122,7 +122,7 @@ final class WireConnection implements Runnable {
 
     private ByteBuffer readBody() throws IOException {
         int length = in.readInt() - 4;
-        if (length < 0 || length > MAX_MESSAGE) {
+        if (length < 0 || length > MAX_MESSAGE_BYTES) {
             throw new SqlError("08P01", "invalid message length");
         }
         var body = new byte[length];
@@ -133,10 +133,10 @@ final class WireConnection implements Runnable {
     /// Declines encryption, and accepts any user without a password.
     ///
     /// @return false if the connection only carried a request to cancel a statement
-    private boolean start() throws IOException {
+    private boolean handleStartup() throws IOException {
         var body = readBody();
         int code = body.getInt();
-        while (code >> 16 != PROTOCOL >> 16) {
+        while (code >> 16 != PROTOCOL_VERSION >> 16) {
             if (code == CANCEL_REQUEST) {
                 server.cancel(body.getInt());
                 return false;
@@ -145,8 +145,8 @@ final class WireConnection implements Runnable {
             body = readBody();
             code = body.getInt();
         }
-        if (code != PROTOCOL) {
-            send('v', new MessageBody().int32(PROTOCOL).int32(0));
+        if (code != PROTOCOL_VERSION) {
+            send('v', new MessageBody().int32(PROTOCOL_VERSION).int32(0));
         }
         var options = new LinkedHashMap<String, String>();
         for (var key = MessageBody.readString(body);
@@ -156,7 +156,9 @@ final class WireConnection implements Runnable {
         }
         sql = "connect with " + options;
         var user = options.getOrDefault("user", "postgres");
-        session = server.admit(id, options.getOrDefault("database", user), user, this::disconnect);
+        session =
+                server.openSession(
+                        id, options.getOrDefault("database", user), user, this::disconnect);
         options.keySet().removeAll(List.of("user", "database"));
         for (var option : options.getOrDefault("options", "").split("\\s*(^|\\s)(-c\\s*|--)")) {
             if (!option.isBlank()) {
@@ -170,10 +172,10 @@ final class WireConnection implements Runnable {
         session.settings().keepAsInitial();
         session.open();
         send('R', new MessageBody().int32(0));
-        REPORTED.forEach(name ->
+        REPORTED_PARAMETERS.forEach(name ->
                 send('S', new MessageBody().string(name).string(session.settings().show(name))));
         send('K', new MessageBody().int32(id).int32(0));
-        ready();
+        sendReadyForQuery();
         return true;
     }
 
@@ -190,21 +192,21 @@ final class WireConnection implements Runnable {
             var body = readBody();
             boolean endsRequest = type == 'S' || type == 'Q' || type == 'F';
             try {
-                if (!isSkipping || type == 'S') {
+                if (!isSkippingUntilSync || type == 'S') {
                     handle(type, body);
                 }
             } catch (RuntimeException e) {
                 var error = asSqlError(e);
-                if (error.state().equals(SharedDatabase.IO_ERROR)) {
+                if (error.sqlState().equals(SharedDatabase.IO_ERROR)) {
                     throw error;
                 }
-                error("ERROR", error);
-                session.fail();
-                isSkipping = true;
+                sendError("ERROR", error);
+                session.abortAfterError();
+                isSkippingUntilSync = true;
             }
             if (endsRequest) {
-                isSkipping = false;
-                ready();
+                isSkippingUntilSync = false;
+                sendReadyForQuery();
             } else if (type == 'H') {
                 flush();
             }
@@ -249,7 +251,7 @@ final class WireConnection implements Runnable {
                     new Portal(new Parsed(text, statement, List.of(), false), List.of(), List.of());
             var columns = result(portal).columns();
             if (!columns.isEmpty()) {
-                rowDescription(columns, List.of());
+                sendRowDescription(columns, List.of());
             }
             execute(portal, 0);
         }
@@ -281,7 +283,7 @@ final class WireConnection implements Runnable {
         var name = MessageBody.readString(body);
         var parsed = find(statements, MessageBody.readString(body));
         sql = parsed.sql;
-        var formats = formats(body);
+        var formats = readFormatCodes(body);
         var parameters = new ArrayList<BoundValue>();
         int count = body.getChar();
         for (int i = 0; i < count; i++) {
@@ -292,11 +294,11 @@ final class WireConnection implements Runnable {
                             isBinary(formats, i),
                             session.h2().h2()));
         }
-        portals.put(name, new Portal(parsed, parameters, formats(body)));
+        portals.put(name, new Portal(parsed, parameters, readFormatCodes(body)));
         send('2', new MessageBody());
     }
 
-    private static List<Integer> formats(ByteBuffer body) {
+    private static List<Integer> readFormatCodes(ByteBuffer body) {
         return Stream.generate(() -> (int) body.getShort()).limit(body.getChar()).toList();
     }
 
@@ -317,7 +319,7 @@ final class WireConnection implements Runnable {
     private void describe(int kind, String name) {
         if (kind == 'P') {
             var portal = find(portals, name);
-            rowDescription(result(portal).columns(), portal.formats);
+            sendRowDescription(result(portal).columns(), portal.formats);
             return;
         }
         var parsed = find(statements, name);
@@ -333,7 +335,7 @@ final class WireConnection implements Runnable {
                         .toList();
         var columns = session.describe(parsed.statement, nulls);
         send('t', types);
-        rowDescription(columns, List.of());
+        sendRowDescription(columns, List.of());
     }
 
     private StatementResult result(Portal portal) {
@@ -348,7 +350,7 @@ final class WireConnection implements Runnable {
         return portal.result;
     }
 
-    private void rowDescription(List<Field> columns, List<Integer> formats) {
+    private void sendRowDescription(List<Field> columns, List<Integer> formats) {
         if (columns.isEmpty()) {
             send('n', new MessageBody());
             return;
@@ -373,9 +375,9 @@ final class WireConnection implements Runnable {
         int end =
                 limit == 0
                         ? result.rows().size()
-                        : Math.min(result.rows().size(), portal.sent + limit);
-        while (portal.sent < end) {
-            dataRow(result.rows().get(portal.sent++), result.columns(), portal.formats);
+                        : Math.min(result.rows().size(), portal.rowsSent + limit);
+        while (portal.rowsSent < end) {
+            sendDataRow(result.rows().get(portal.rowsSent++), result.columns(), portal.formats);
         }
         if (end < result.rows().size()) {
             send('s', new MessageBody());
@@ -386,15 +388,15 @@ final class WireConnection implements Runnable {
         }
     }
 
-    private void dataRow(Value[] row, List<Field> columns, List<Integer> formats) {
+    private void sendDataRow(Value[] row, List<Field> columns, List<Integer> formats) {
         var body = new MessageBody().int16(columns.size());
         var h2 = session.h2().h2();
         for (int i = 0; i < columns.size(); i++) {
             var type = PgType.of(columns.get(i).type());
             if (row[i] == ValueNull.INSTANCE) {
-                body.field(null);
+                body.lengthPrefixed(null);
             } else {
-                body.field(
+                body.lengthPrefixed(
                         isBinary(formats, i)
                                 ? BinaryFormat.write(row[i], type, h2)
                                 : TextFormat.write(row[i], type, h2)
@@ -404,10 +406,10 @@ final class WireConnection implements Runnable {
         send('D', body);
     }
 
-    private void error(String severity, SqlError error) {
+    private void sendError(String severity, SqlError error) {
         var message =
                 error.isUnsupported()
-                        ? Substitute.POSTGRES.refuse(error.getMessage(), sql)
+                        ? Substitute.POSTGRES.reportUnsupported(error.getMessage(), sql)
                         : error.getMessage();
         if (!error.isUnsupported()) {
             System.err.println(severity + ": " + message);
@@ -416,7 +418,7 @@ final class WireConnection implements Runnable {
                 new MessageBody()
                         .string("S" + severity)
                         .string("V" + severity)
-                        .string("C" + error.state())
+                        .string("C" + error.sqlState())
                         .string("M" + message);
         if (!error.constraint().isEmpty()) {
             body.string("n" + error.constraint());
@@ -424,7 +426,7 @@ final class WireConnection implements Runnable {
         send('E', body.int8(0));
     }
 
-    private void ready() throws IOException {
+    private void sendReadyForQuery() throws IOException {
         if (!session.isInBlock()) {
             portals.clear();
         }
@@ -441,12 +443,12 @@ final class WireConnection implements Runnable {
 
     private void send(char type, MessageBody body) {
         var bytes = body.toBytes();
-        pending.writeBytes(new MessageBody().int8(type).int32(bytes.length + 4).toBytes());
-        pending.writeBytes(bytes);
+        outputBuffer.writeBytes(new MessageBody().int8(type).int32(bytes.length + 4).toBytes());
+        outputBuffer.writeBytes(bytes);
     }
 
     private void flush() throws IOException {
-        pending.writeTo(socket.getOutputStream());
-        pending.reset();
+        outputBuffer.writeTo(socket.getOutputStream());
+        outputBuffer.reset();
     }
 }

@@ -19,14 +19,14 @@ import java.util.Set;
 /// detect conflicts between transactions. H2 takes no lock on the parent of a foreign key, so it
 /// would let one transaction delete a row while another adds a reference to it.
 ///
-/// @param referenced the parent keys to which it added a reference
-/// @param removed the parent keys that it deleted or changed
-/// @param versions the rows that it stored, by identity; looked up, never iterated
+/// @param referencedKeys the parent keys to which it added a reference
+/// @param removedKeys the parent keys that it deleted or changed
+/// @param rowVersions the rows that it stored, by identity; looked up, never iterated
 record WriteSet(
         Set<String> tables,
-        Set<ParentKey> referenced,
-        Set<ParentKey> removed,
-        Set<SearchRow> versions) {
+        Set<ParentKey> referencedKeys,
+        Set<ParentKey> removedKeys,
+        Set<SearchRow> rowVersions) {
 
     static final WriteSet EMPTY = new WriteSet(Set.of(), Set.of(), Set.of(), Set.of());
 
@@ -41,16 +41,21 @@ record WriteSet(
                         Collections.newSetFromMap(new IdentityHashMap<>()));
         for (var change : changes) {
             writes.tables.add(change.table().getName());
-            writes.versions.add(change.after());
+            writes.rowVersions.add(change.after());
             for (var constraint : change.table().getConstraints()) {
                 if (constraint instanceof ConstraintReferential key) {
                     if (key.getTable() == change.table()) {
-                        onlyIn(change.after(), change.before(), key, key.getColumns(), session)
-                                .ifPresent(writes.referenced::add);
+                        keyOnlyIn(change.after(), change.before(), key, key.getColumns(), session)
+                                .ifPresent(writes.referencedKeys::add);
                     }
                     if (key.getRefTable() == change.table()) {
-                        onlyIn(change.before(), change.after(), key, key.getRefColumns(), session)
-                                .ifPresent(writes.removed::add);
+                        keyOnlyIn(
+                                        change.before(),
+                                        change.after(),
+                                        key,
+                                        key.getRefColumns(),
+                                        session)
+                                .ifPresent(writes.removedKeys::add);
                     }
                 }
             }
@@ -59,7 +64,7 @@ record WriteSet(
     }
 
     /// The key in one version of a row, unless the other version has it too.
-    private static Optional<ParentKey> onlyIn(
+    private static Optional<ParentKey> keyOnlyIn(
             SearchRow row,
             SearchRow other,
             ConstraintReferential key,
@@ -78,11 +83,11 @@ record WriteSet(
     }
 
     boolean hasKeys() {
-        return !referenced.isEmpty() || !removed.isEmpty();
+        return !referencedKeys.isEmpty() || !removedKeys.isEmpty();
     }
 
     boolean breaksForeignKeyWith(WriteSet other) {
-        return !Collections.disjoint(referenced, other.removed)
-                || !Collections.disjoint(removed, other.referenced);
+        return !Collections.disjoint(referencedKeys, other.removedKeys)
+                || !Collections.disjoint(removedKeys, other.referencedKeys);
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /// not carry.
 final class ClientSocket extends Socket {
 
-    private final BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();
+    private final BlockingQueue<byte[]> receivedChunks = new LinkedBlockingQueue<>();
     private volatile boolean hasEnded;
 
     /// Runs until the connection ends.
@@ -26,13 +26,13 @@ final class ClientSocket extends Socket {
             setTcpNoDelay(true);
             var in = super.getInputStream();
             for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
-                received.add(Arrays.copyOf(buffer, count));
+                receivedChunks.add(Arrays.copyOf(buffer, count));
             }
         } catch (IOException _) {
             // A reset ends the input too.
         }
         hasEnded = true;
-        received.add(new byte[0]);
+        receivedChunks.add(new byte[0]);
     }
 
     @Override
@@ -49,9 +49,9 @@ final class ClientSocket extends Socket {
 
             @Override
             public int read() throws IOException {
-                if (chunk.available() == 0 && !(hasEnded && received.isEmpty())) {
+                if (chunk.available() == 0 && !(hasEnded && receivedChunks.isEmpty())) {
                     try {
-                        chunk = new ByteArrayInputStream(received.take());
+                        chunk = new ByteArrayInputStream(receivedChunks.take());
                     } catch (InterruptedException e) {
                         throw new IOException(e);
                     }

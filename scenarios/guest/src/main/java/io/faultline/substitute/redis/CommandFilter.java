@@ -24,7 +24,7 @@ final class CommandFilter implements RedisCommandInterceptor {
 
     private static final String VERSION = "7.4.0";
 
-    private static final Set<String> WRITES =
+    private static final Set<String> WRITE_COMMANDS =
             Set.of(
                     ("append blpop brpop brpoplpush bzmpop bzpopmax bzpopmin copy decr decrby del"
                          + " eval evalsha expire expireat flushall flushdb getdel getex getset hdel"
@@ -39,13 +39,13 @@ final class CommandFilter implements RedisCommandInterceptor {
                             .split(" "));
 
     /// jedis-mock rounds the scores in their replies.
-    private static final Set<String> ROUNDING =
+    private static final Set<String> SCORE_ROUNDING_COMMANDS =
             Set.of(
                     "zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zmscore zdiff zinter zunion"
                             .split(" "));
 
     /// Parts of the errors with which jedis-mock rejects what Redis may accept.
-    private static final List<String> LIMITATIONS =
+    private static final List<String> LIMITATION_MESSAGES =
             List.of(
                     "Unsupported o",
                     "not supported",
@@ -59,28 +59,28 @@ final class CommandFilter implements RedisCommandInterceptor {
     private final SavePolicy policy;
 
     /// The state of the connection that loaded the snapshot; null before its first command.
-    private volatile OperationExecutorState keys;
+    private volatile OperationExecutorState loaderState;
 
     private volatile boolean isLoaded;
-    private volatile boolean notifies;
+    private volatile boolean notificationsEnabled;
 
     CommandFilter(SavePolicy policy) {
         this.policy = policy;
     }
 
-    void loaded() {
+    void markLoaded() {
         isLoaded = true;
     }
 
     private void save() {
-        policy.save(keys);
+        policy.save(loaderState);
     }
 
     /// Saves and exits. Like Redis, it acknowledges no write that the last snapshot lacks.
     void shutDown() {
         synchronized (policy) {
-            synchronized (keys.lock()) {
-                Runtime.getRuntime().halt(policy.save(keys) ? 0 : 1);
+            synchronized (loaderState.lock()) {
+                Runtime.getRuntime().halt(policy.save(loaderState) ? 0 : 1);
             }
         }
     }
@@ -91,9 +91,9 @@ final class CommandFilter implements RedisCommandInterceptor {
         if (policy.isDue()) {
             save();
         }
-        for (int index = 0; notifies && index < SnapshotFile.DATABASES; index++) {
-            synchronized (keys.lock()) {
-                keys.base(index).keys();
+        for (int index = 0; notificationsEnabled && index < SnapshotFile.DATABASE_COUNT; index++) {
+            synchronized (loaderState.lock()) {
+                loaderState.base(index).keys();
             }
         }
     }
@@ -101,16 +101,16 @@ final class CommandFilter implements RedisCommandInterceptor {
     @Override
     public Slice execCommand(OperationExecutorState state, String name, List<Slice> arguments) {
         if (!isLoaded) {
-            keys = state;
+            loaderState = state;
             return MockExecutor.proceed(state, name, arguments);
         }
-        var first = word(arguments, 0);
+        var first = lowerCaseArgument(arguments, 0);
         return switch (name) {
             // Older versions of Lettuce fall back to RESP2 after this error, but not after NOPROTO.
             case "hello" ->
                     first.equals("3") ? Response.error("ERR unknown command 'HELLO'") : hello();
             case "info" ->
-                    text(
+                    bulkString(
                             "# Server\r\nredis_version:"
                                     + VERSION
                                     + "\r\n"
@@ -121,7 +121,8 @@ final class CommandFilter implements RedisCommandInterceptor {
                                     + "role:master\r\n"
                                     + "connected_slaves:0\r\n");
             case "lastsave" -> Response.integer(policy.lastSave());
-            case "save" -> policy.save(keys) ? Response.OK : Response.error("ERR saving failed");
+            case "save" ->
+                    policy.save(loaderState) ? Response.OK : Response.error("ERR saving failed");
             case "bgsave" -> {
                 new Thread(this::save, "bgsave").start();
                 yield Slice.create("+Background saving started\r\n");
@@ -132,52 +133,53 @@ final class CommandFilter implements RedisCommandInterceptor {
                     yield Response.error("ERR unknown subcommand 'MAINT_NOTIFICATIONS'");
                 }
                 yield Set.of("setname", "getname", "setinfo", "reply").contains(first)
-                        ? proceed(state, name, arguments)
+                        ? checkAndExecute(state, name, arguments)
                         : refuse(state, "this command", name, arguments);
             }
             case "config" -> {
                 boolean isSupported =
-                        word(arguments, 1).equals("notify-keyspace-events")
+                        lowerCaseArgument(arguments, 1).equals("notify-keyspace-events")
                                 && arguments.size() <= 3;
-                notifies |= isSupported && first.equals("set");
+                notificationsEnabled |= isSupported && first.equals("set");
                 yield isSupported
-                        ? proceed(state, name, arguments)
+                        ? checkAndExecute(state, name, arguments)
                         : refuse(state, "this setting", name, arguments);
             }
             case "type" -> {
                 // jedis-mock replies with a bulk string instead of a status.
-                var reply = proceed(state, name, arguments);
+                var reply = checkAndExecute(state, name, arguments);
                 yield reply.data()[0] == '$'
                         ? Slice.create("+" + reply.toString().split("\r\n")[1] + "\r\n")
                         : reply;
             }
             case "zscore" -> {
                 // jedis-mock writes a fraction with an exponent.
-                var reply = proceed(state, name, arguments);
+                var reply = checkAndExecute(state, name, arguments);
                 var lines = reply.toString().split("\r\n");
                 yield lines.length == 2 && lines[1].contains("e")
-                        ? text(Double.toString(Double.parseDouble(lines[1])))
+                        ? bulkString(Double.toString(Double.parseDouble(lines[1])))
                         : reply;
             }
             case "cluster" -> Response.error("ERR This instance has cluster support disabled");
-            default -> proceed(state, name, arguments);
+            default -> checkAndExecute(state, name, arguments);
         };
     }
 
-    private Slice proceed(OperationExecutorState state, String name, List<Slice> arguments) {
-        boolean writes = WRITES.contains(name);
+    private Slice checkAndExecute(
+            OperationExecutorState state, String name, List<Slice> arguments) {
+        boolean writes = WRITE_COMMANDS.contains(name);
         if (writes && policy.hasFailed()) {
             state.errorTransaction();
             return Response.error(
                     "MISCONF Redis is configured to save RDB snapshots, but it's currently unable"
                             + " to persist to disk.");
         }
-        if (ROUNDING.contains(name) && hasFractionalScores(state, arguments)) {
+        if (SCORE_ROUNDING_COMMANDS.contains(name) && hasFractionalScores(state, arguments)) {
             return refuse(state, "fractional scores in this command", name, arguments);
         }
         var reply = execute(state, name, arguments);
         var error = errorIn(reply, name);
-        if (LIMITATIONS.stream().anyMatch(error::contains)) {
+        if (LIMITATION_MESSAGES.stream().anyMatch(error::contains)) {
             var what =
                     error.contains("Unsupported operation")
                             ? "this command"
@@ -187,7 +189,7 @@ final class CommandFilter implements RedisCommandInterceptor {
             return refuse(state, what, name, arguments);
         }
         if (writes && error.isEmpty() && !reply.equals(Response.NULL)) {
-            policy.changed();
+            policy.recordChange();
         }
         return reply;
     }
@@ -196,20 +198,20 @@ final class CommandFilter implements RedisCommandInterceptor {
     private static Slice execute(OperationExecutorState state, String name, List<Slice> arguments) {
         RedisOperation command = () -> MockExecutor.proceed(state, name, arguments);
         if (!state.isTransactionModeOn()) {
-            return repaired(state, name, arguments, command).execute();
+            return withWorkarounds(state, name, arguments, command).execute();
         }
         int queued = state.tx().size();
         var reply = command.execute();
         if (state.tx().size() > queued) {
-            var operation = repaired(state, name, arguments, state.tx().removeLast());
+            var operation = withWorkarounds(state, name, arguments, state.tx().removeLast());
             state.tx().add(() -> replyOrError(operation));
         }
         return reply;
     }
 
-    private static RedisOperation repaired(
+    private static RedisOperation withWorkarounds(
             OperationExecutorState state, String name, List<Slice> arguments, RedisOperation run) {
-        return WRITES.contains(name) ? new InPlaceWrite(state, name, arguments, run) : run;
+        return WRITE_COMMANDS.contains(name) ? new InPlaceWrite(state, name, arguments, run) : run;
     }
 
     /// An exception would make jedis-mock skip the rest of the transaction.
@@ -253,33 +255,33 @@ final class CommandFilter implements RedisCommandInterceptor {
                                 Stream.of(name.toUpperCase(Locale.ROOT)),
                                 arguments.stream().map(Slice::toString))
                         .collect(Collectors.joining(" "));
-        return Response.error("ERR " + Substitute.REDIS.refuse(what, command));
+        return Response.error("ERR " + Substitute.REDIS.reportUnsupported(what, command));
     }
 
     private static Slice hello() {
         return Response.array(
                 List.of(
-                        text("server"),
-                        text("redis"),
-                        text("version"),
-                        text(VERSION),
-                        text("proto"),
+                        bulkString("server"),
+                        bulkString("redis"),
+                        bulkString("version"),
+                        bulkString(VERSION),
+                        bulkString("proto"),
                         Response.integer(2),
-                        text("id"),
+                        bulkString("id"),
                         Response.integer(1),
-                        text("mode"),
-                        text("standalone"),
-                        text("role"),
-                        text("master"),
-                        text("modules"),
+                        bulkString("mode"),
+                        bulkString("standalone"),
+                        bulkString("role"),
+                        bulkString("master"),
+                        bulkString("modules"),
                         Response.array(List.of())));
     }
 
-    private static Slice text(String text) {
+    private static Slice bulkString(String text) {
         return Response.bulkString(Slice.create(text));
     }
 
-    private static String word(List<Slice> arguments, int index) {
+    private static String lowerCaseArgument(List<Slice> arguments, int index) {
         return index < arguments.size()
                 ? arguments.get(index).toString().toLowerCase(Locale.ROOT)
                 : "";

@@ -19,7 +19,7 @@ record InPlaceWrite(
         implements RedisOperation {
 
     /// With the commands that end in `store`, those that may remove an expiry time in Redis too.
-    private static final Set<String> CLEARING =
+    private static final Set<String> EXPIRY_CLEARING_COMMANDS =
             Set.of("copy", "getex", "getset", "mset", "persist", "rename", "set");
 
     /// @param deadline null or negative if it does not expire
@@ -33,10 +33,11 @@ record InPlaceWrite(
     @Override
     public Slice execute() {
         synchronized (state.lock()) {
-            var keys = arguments.stream().map(this::key).filter(it -> it.value != null).toList();
+            var keys =
+                    arguments.stream().map(this::keyState).filter(it -> it.value != null).toList();
             var reply = write.execute();
             for (var before : keys) {
-                var after = key(before.name);
+                var after = keyState(before.name);
                 if (after.size != before.size) {
                     state.base().markKeyModified(before.name);
                 }
@@ -53,7 +54,7 @@ record InPlaceWrite(
                                         name,
                                         arguments);
                     }
-                } else if (!CLEARING.contains(name) && !name.endsWith("store")) {
+                } else if (!EXPIRY_CLEARING_COMMANDS.contains(name) && !name.endsWith("store")) {
                     state.base().setDeadline(before.name, before.deadline);
                 }
             }
@@ -61,7 +62,7 @@ record InPlaceWrite(
         }
     }
 
-    private Key key(Slice key) {
+    private Key keyState(Slice key) {
         var value = state.base().getValue(key);
         int size =
                 switch (value) {

@@ -32,8 +32,8 @@ public final class RedisSubstitute {
         var file = new SnapshotFile(Path.of(arguments[1], "dump.resp").toAbsolutePath());
         var filter = new CommandFilter(new SavePolicy(file));
         var server = new RedisServer().setOptions(ServiceOptions.withInterceptor(filter));
-        connect(server, replaying(file.read())).run();
-        filter.loaded();
+        connect(server, replaySocket(file.read())).run();
+        filter.markLoaded();
         Runtime.getRuntime().addShutdownHook(new Thread(filter::shutDown, "shutdown"));
         var address = arguments.length > 2 ? InetAddress.getByName(arguments[2]) : null;
         try (var listener = new Listener(Integer.parseInt(arguments[0]), address)) {
@@ -76,7 +76,7 @@ public final class RedisSubstitute {
     }
 
     /// A client that sends these commands and ignores the replies.
-    private static Socket replaying(byte[] commands) {
+    private static Socket replaySocket(byte[] commands) {
         return new Socket() {
             @Override
             public InputStream getInputStream() {

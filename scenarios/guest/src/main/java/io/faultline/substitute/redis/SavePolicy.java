@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SavePolicy {
 
     private final SnapshotFile file;
-    private final AtomicLong changes = new AtomicLong();
+    private final AtomicLong unsavedChanges = new AtomicLong();
     private volatile long lastSave = Instant.now().getEpochSecond();
     private volatile boolean hasFailed;
 
@@ -20,8 +20,8 @@ final class SavePolicy {
         this.file = file;
     }
 
-    void changed() {
-        changes.incrementAndGet();
+    void recordChange() {
+        unsavedChanges.incrementAndGet();
     }
 
     /// In seconds since the epoch.
@@ -36,7 +36,7 @@ final class SavePolicy {
 
     boolean isDue() {
         long seconds = Instant.now().getEpochSecond() - lastSave;
-        long count = changes.get();
+        long count = unsavedChanges.get();
         return hasFailed
                 || seconds > 3600 && count >= 1
                 || seconds > 300 && count >= 100
@@ -45,10 +45,10 @@ final class SavePolicy {
 
     /// @return whether it succeeded
     synchronized boolean save(OperationExecutorState state) {
-        long saved = changes.get();
+        long saved = unsavedChanges.get();
         try {
-            file.write(SnapshotFile.take(state));
-            changes.addAndGet(-saved);
+            file.write(SnapshotFile.takeSnapshot(state));
+            unsavedChanges.addAndGet(-saved);
             lastSave = Instant.now().getEpochSecond();
             hasFailed = false;
             System.out.println("DB saved on disk");

@@ -29,14 +29,14 @@ import java.util.zip.CRC32C;
 /// keys, followed by a checksum. It is replaced atomically and replayed at startup.
 record SnapshotFile(Path path) {
 
-    static final int DATABASES = 16;
+    static final int DATABASE_COUNT = 16;
 
     /// The commands of the last snapshot. There is at least one.
     ///
     /// @throws IOException if the file is corrupt, with which Redis does not start either
     byte[] read() throws IOException {
         var commands = new ByteArrayOutputStream();
-        command(commands, "ping");
+        writeCommand(commands, "ping");
         if (Files.exists(path)) {
             var bytes = Files.readAllBytes(path);
             int end = bytes.length - Integer.BYTES;
@@ -70,19 +70,19 @@ record SnapshotFile(Path path) {
         return (int) crc.getValue();
     }
 
-    static byte[] take(OperationExecutorState state) {
+    static byte[] takeSnapshot(OperationExecutorState state) {
         var out = new ByteArrayOutputStream();
         synchronized (state.lock()) {
-            for (int index = 0; index < DATABASES; index++) {
+            for (int index = 0; index < DATABASE_COUNT; index++) {
                 var base = state.base(index);
-                command(out, "select", index);
+                writeCommand(out, "select", index);
                 for (var key : base.keys()) {
                     var deadline = base.getDeadline(key);
                     var value = base.getValue(key);
                     if (value != null) {
-                        recreate(out, key, value);
+                        writeKeyCommands(out, key, value);
                         if (deadline != null && deadline >= 0) {
-                            command(out, "pexpireat", key, deadline);
+                            writeCommand(out, "pexpireat", key, deadline);
                         }
                     }
                 }
@@ -91,16 +91,18 @@ record SnapshotFile(Path path) {
         return out.toByteArray();
     }
 
-    private static void recreate(ByteArrayOutputStream out, Slice key, RMDataStructure value) {
+    private static void writeKeyCommands(
+            ByteArrayOutputStream out, Slice key, RMDataStructure value) {
         switch (value) {
-            case RMList list -> list.getStoredData().forEach(it -> command(out, "rpush", key, it));
-            case RMSet set -> set.getStoredData().forEach(it -> command(out, "sadd", key, it));
+            case RMList list ->
+                    list.getStoredData().forEach(it -> writeCommand(out, "rpush", key, it));
+            case RMSet set -> set.getStoredData().forEach(it -> writeCommand(out, "sadd", key, it));
             case RMHyperLogLog log ->
-                    log.getStoredData().forEach(it -> command(out, "pfadd", key, it));
+                    log.getStoredData().forEach(it -> writeCommand(out, "pfadd", key, it));
             case RMZSet set ->
                     set.entries(false)
                             .forEach(it ->
-                                    command(
+                                    writeCommand(
                                             out,
                                             "zadd",
                                             key,
@@ -110,10 +112,11 @@ record SnapshotFile(Path path) {
             case RMHash hash ->
                     hash.getStoredDataReadOnly()
                             .forEach((field, content) -> {
-                                command(out, "hset", key, field, content);
+                                writeCommand(out, "hset", key, field, content);
                                 var deadline = hash.getDeadline(field);
                                 if (deadline != null && deadline >= 0) {
-                                    command(out, "hpexpireat", key, deadline, "fields", 1, field);
+                                    writeCommand(
+                                            out, "hpexpireat", key, deadline, "fields", 1, field);
                                 }
                             });
             case RMStream stream ->
@@ -122,13 +125,13 @@ record SnapshotFile(Path path) {
                                 var words = new ArrayList<Object>(List.of("xadd", key, id));
                                 fields.forEach(
                                         (field, content) -> words.addAll(List.of(field, content)));
-                                command(out, words.toArray());
+                                writeCommand(out, words.toArray());
                             });
-            default -> command(out, "set", key, value.getAsSlice());
+            default -> writeCommand(out, "set", key, value.getAsSlice());
         }
     }
 
-    private static void command(ByteArrayOutputStream out, Object... words) {
+    private static void writeCommand(ByteArrayOutputStream out, Object... words) {
         var parts = new ArrayList<Slice>();
         for (var word : words) {
             parts.add(

@@ -19,7 +19,8 @@ final class BatchCalls {
     private record Visitor(Class<?> type, Object target) {
 
         Object call(String method, Object... values) {
-            return NativeCall.invoke(NativeCall.find(type, method, values.length), target, values);
+            return NativeCall.invoke(
+                    NativeCall.findMethod(type, method, values.length), target, values);
         }
     }
 
@@ -30,7 +31,7 @@ final class BatchCalls {
             case "newWriteBatch", "newWriteBatchWithIndex" -> NativeHandles.add(create(call));
             case "createNewHandler0" ->
                     NativeHandles.add(new Visitor(call.owner(), call.receiver()));
-            default -> call.self(BatchCalls.class).run(call);
+            default -> call.selfObject(BatchCalls.class).run(call);
         };
     }
 
@@ -63,21 +64,21 @@ final class BatchCalls {
             case "count0" -> contents.count();
             case "data" -> contents.encode();
             case "getDataSize" -> contents.encode().length;
-            case "hasPut" -> has(Kind.PUT);
-            case "hasMerge" -> has(Kind.MERGE);
-            case "hasDelete" -> has(Kind.DELETE);
-            case "hasSingleDelete" -> has(Kind.SINGLE_DELETE);
-            case "hasDeleteRange" -> has(Kind.DELETE_RANGE);
+            case "hasPut" -> hasChangeOfKind(Kind.PUT);
+            case "hasMerge" -> hasChangeOfKind(Kind.MERGE);
+            case "hasDelete" -> hasChangeOfKind(Kind.DELETE);
+            case "hasSingleDelete" -> hasChangeOfKind(Kind.SINGLE_DELETE);
+            case "hasDeleteRange" -> hasChangeOfKind(Kind.DELETE_RANGE);
             case "hasBeginPrepare", "hasEndPrepare", "hasCommit", "hasRollback" -> false;
-            case "getFromBatchAndDB" -> readThrough(call);
+            case "getFromBatchAndDB" -> getFromBatchAndDb(call);
             default -> {
-                change(call);
+                addChange(call);
                 yield null;
             }
         };
     }
 
-    private void change(NativeCall call) {
+    private void addChange(NativeCall call) {
         switch (call.method()) {
             case "clear0" -> {
                 changes.clear();
@@ -92,7 +93,7 @@ final class BatchCalls {
         }
     }
 
-    private boolean has(Kind kind) {
+    private boolean hasChangeOfKind(Kind kind) {
         return changes.stream().anyMatch(change -> change.kind() == kind);
     }
 
@@ -112,22 +113,22 @@ final class BatchCalls {
             if (change.kind() == Kind.LOG_DATA) {
                 visitor.call("logData", (Object) key);
             } else if (change.kind().hasValue) {
-                visitor.call(change.kind().method, change.family(), key, change.value().clone());
+                visitor.call(change.kind().method, change.familyId(), key, change.value().clone());
             } else {
-                visitor.call(change.kind().method, change.family(), key);
+                visitor.call(change.kind().method, change.familyId(), key);
             }
         }
     }
 
     /// The value that a key would have if the batch were written.
-    private byte[] readThrough(NativeCall call) {
+    private byte[] getFromBatchAndDb(NativeCall call) {
         var database = call.handle(1, RocksDatabase.class);
         var family = database.family(call);
         var tree = database.view(call.options()).tree(family);
         var key = call.bytes(0);
         for (var change : changes) {
-            if (change.family() == family.id() && tree.order().compare(change.key(), key) == 0) {
-                tree = change.applyTo(tree, family.options().merge());
+            if (change.familyId() == family.id() && tree.order().compare(change.key(), key) == 0) {
+                tree = change.applyTo(tree, family.options().mergeFunction());
             }
         }
         return NativeCall.copy(tree.get(key));

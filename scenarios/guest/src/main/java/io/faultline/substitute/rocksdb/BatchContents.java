@@ -13,7 +13,7 @@ import java.util.List;
 /// @param sequence the sequence number of the first change
 record BatchContents(long sequence, List<KeyChange> changes) {
 
-    private static final int HEADER = 12;
+    private static final int HEADER_BYTES = 12;
 
     /// The number of changes that take a sequence number.
     int count() {
@@ -22,12 +22,12 @@ record BatchContents(long sequence, List<KeyChange> changes) {
 
     byte[] encode() {
         var out = new ByteArrayOutputStream();
-        var header = ByteBuffer.allocate(HEADER).order(ByteOrder.LITTLE_ENDIAN);
+        var header = ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         out.writeBytes(header.putLong(sequence).putInt(count()).array());
         changes.forEach(change -> {
-            out.write(change.family() == 0 ? change.kind().tag : change.kind().tagWithFamily);
-            if (change.family() != 0) {
-                writeVarint(out, change.family());
+            out.write(change.familyId() == 0 ? change.kind().tag : change.kind().tagWithFamily);
+            if (change.familyId() != 0) {
+                writeVarint(out, change.familyId());
             }
             writeBytes(out, change.key());
             if (change.kind().hasValue) {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /// since the last flush, which play the role of the memtable. The database's lock guards it.
 final class ColumnFamily {
 
-    static final String DEFAULT = "default";
+    static final String DEFAULT_NAME = "default";
 
     /// Approximately what a skip list needs for an entry, besides its key and value.
     private static final int ENTRY_OVERHEAD = 24;
@@ -21,34 +21,34 @@ final class ColumnFamily {
     private final OptionSet options;
     private final NavigableSet<byte[]> changedKeys;
     private final List<KeyChange> deletedRanges = new ArrayList<>();
-    private volatile Stored stored;
+    private volatile Stored storedFiles;
     private volatile long unflushedBytes;
     private volatile long unflushedEntries;
 
-    ColumnFamily(Stored stored, OptionSet options) {
-        this.stored = stored;
+    ColumnFamily(Stored storedFiles, OptionSet options) {
+        this.storedFiles = storedFiles;
         this.options = options.copy();
-        this.changedKeys = new TreeSet<>(options.order().comparator());
+        this.changedKeys = new TreeSet<>(options.keyOrder().comparator());
     }
 
-    static String name(byte[] bytes) {
+    static String decodeName(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    static byte[] bytes(String name) {
+    static byte[] encodeName(String name) {
         return name.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     int id() {
-        return stored.id();
+        return storedFiles.id();
     }
 
     OptionSet options() {
         return options;
     }
 
-    Stored stored() {
-        return stored;
+    Stored storedFiles() {
+        return storedFiles;
     }
 
     long unflushedBytes() {
@@ -62,7 +62,7 @@ final class ColumnFamily {
     /// The native methods of `ColumnFamilyHandle`.
     Object execute(NativeCall call) {
         return switch (call.method()) {
-            case "getName" -> bytes(stored.name());
+            case "getName" -> encodeName(storedFiles.name());
             case "getID" -> id();
             default -> throw call.unsupported();
         };
@@ -70,7 +70,7 @@ final class ColumnFamily {
 
     /// Applies a change and remembers it for the next flush.
     SortedTree apply(KeyChange change, SortedTree tree) {
-        var changed = change.applyTo(tree, options.merge());
+        var changed = change.applyTo(tree, options.mergeFunction());
         if (change.kind() == Kind.DELETE_RANGE) {
             deletedRanges.add(change);
         } else {
@@ -99,7 +99,7 @@ final class ColumnFamily {
     }
 
     /// The changes that turn the contents of the tables into the current ones.
-    List<KeyChange> unflushed(SortedTree current) {
+    List<KeyChange> unflushedChanges(SortedTree current) {
         var changes = new ArrayList<>(deletedRanges);
         for (var key : changedKeys) {
             var value = current.get(key);
@@ -109,13 +109,13 @@ final class ColumnFamily {
     }
 
     /// Notes new files that do not contain the unflushed changes.
-    void store(Stored files) {
-        stored = files;
+    void setStoredFiles(Stored files) {
+        storedFiles = files;
     }
 
     /// Notes new files that contain all changes.
-    void flushed(Stored files) {
-        stored = files;
+    void markFlushed(Stored files) {
+        storedFiles = files;
         changedKeys.clear();
         deletedRanges.clear();
         unflushedBytes = 0;

@@ -30,9 +30,9 @@ final class DatabaseCalls {
             case "open", "openROnly" -> open(call);
             case "listColumnFamilies" -> listFamilies(path(call));
             case "newCheckpoint" ->
-                    NativeHandles.add(new Checkpointer(call.self(RocksDatabase.class)));
+                    NativeHandles.add(new Checkpointer(call.selfObject(RocksDatabase.class)));
             case "createCheckpoint" -> {
-                call.self(Checkpointer.class).database().checkpoint(path(call));
+                call.selfObject(Checkpointer.class).database().checkpoint(path(call));
                 yield null;
             }
             case "destroyDB" -> {
@@ -43,7 +43,7 @@ final class DatabaseCalls {
                 if (call.arguments().isEmpty() || !(call.arguments().getFirst() instanceof Long)) {
                     throw call.unsupported();
                 }
-                yield run(call, call.self(RocksDatabase.class));
+                yield run(call, call.selfObject(RocksDatabase.class));
             }
         };
     }
@@ -64,17 +64,17 @@ final class DatabaseCalls {
     }
 
     private static Object open(NativeCall call) {
-        if (call.all(Boolean.class).contains(true)) {
+        if (call.argumentsOfType(Boolean.class).contains(true)) {
             throw StatusException.unsupported("this option", "errorIfWalFileExists=true");
         }
-        var options = call.handles(OptionSet.class);
-        var names = call.all(byte[][].class);
+        var options = call.objectsOfType(OptionSet.class);
+        var names = call.argumentsOfType(byte[][].class);
         var wanted = new LinkedHashMap<String, OptionSet>();
         if (names.isEmpty()) {
-            wanted.put(ColumnFamily.DEFAULT, options.getFirst());
+            wanted.put(ColumnFamily.DEFAULT_NAME, options.getFirst());
         }
         for (int i = 1; i < options.size(); i++) {
-            wanted.put(ColumnFamily.name(names.getFirst()[i - 1]), options.get(i));
+            wanted.put(ColumnFamily.decodeName(names.getFirst()[i - 1]), options.get(i));
         }
         var database =
                 new RocksDatabase(
@@ -88,7 +88,9 @@ final class DatabaseCalls {
         }
         var families =
                 List.of(names.getFirst()).stream()
-                        .mapToLong(it -> NativeHandles.add(database.named(ColumnFamily.name(it))));
+                        .mapToLong(it ->
+                                NativeHandles.add(
+                                        database.familyNamed(ColumnFamily.decodeName(it))));
         return LongStream.concat(LongStream.of(handle), families).toArray();
     }
 
@@ -96,7 +98,7 @@ final class DatabaseCalls {
     private static byte[][] listFamilies(Path directory) {
         try {
             return ManifestState.read(directory).families().stream()
-                    .map(family -> ColumnFamily.bytes(family.name()))
+                    .map(family -> ColumnFamily.encodeName(family.name()))
                     .toArray(byte[][]::new);
         } catch (StatusException _) {
             return new byte[0][];
@@ -105,7 +107,7 @@ final class DatabaseCalls {
 
     private static Object run(NativeCall call, RocksDatabase database) {
         var kind = Kind.of(call);
-        if (kind == Kind.MERGE && database.family(call).options().merge() == null) {
+        if (kind == Kind.MERGE && database.family(call).options().mergeFunction() == null) {
             throw new StatusException(
                     Code.NotSupported, "Provide a merge_operator when opening DB");
         }
@@ -118,15 +120,17 @@ final class DatabaseCalls {
             case "getDefaultColumnFamily" -> database.defaultHandle();
             case "createColumnFamily" ->
                     NativeHandles.add(
-                            database.create(ColumnFamily.name(call.bytes(0)), call.options()));
+                            database.createFamily(
+                                    ColumnFamily.decodeName(call.bytes(0)), call.options()));
             case "createColumnFamilies" -> createFamilies(call, database);
             case "getLiveFiles" -> liveFiles(database, call.first(Boolean.class));
-            default -> maintain(call, database) ? null : ReadCalls.execute(call, database);
+            default ->
+                    tryMaintenanceCall(call, database) ? null : ReadCalls.execute(call, database);
         };
     }
 
     /// @return false if the call is not one of these
-    private static boolean maintain(NativeCall call, RocksDatabase database) {
+    private static boolean tryMaintenanceCall(NativeCall call, RocksDatabase database) {
         switch (call.method()) {
             case "write0", "write1" ->
                     call.handle(2, BatchCalls.class).writeTo(database, call.options());
@@ -134,25 +138,25 @@ final class DatabaseCalls {
             case "flushWal" -> database.flushLog(true, call.first(Boolean.class));
             case "syncWal" -> database.flushLog(false, true);
             case "compactRange" ->
-                    database.compact(database.family(call), bound(call, 1), bound(call, 3));
+                    database.compact(database.family(call), keyBound(call, 1), keyBound(call, 3));
             case "dropColumnFamily", "dropColumnFamilies" ->
-                    call.handles(ColumnFamily.class).forEach(database::drop);
+                    call.objectsOfType(ColumnFamily.class).forEach(database::dropFamily);
             case "ingestExternalFile" -> ingest(call, database);
             case "verifyChecksum" ->
-                    database.withStorage(it -> it.tables().forEach(DatabaseFiles::readTable));
+                    database.withStorage(it -> it.tableFiles().forEach(DatabaseFiles::readTable));
             case "disableFileDeletions" -> database.withStorage(DatabaseStorage::disableDeletions);
             case "enableFileDeletions" ->
-                    database.withStorage(
-                            it -> it.enableDeletions(call.all(Boolean.class).contains(true)));
+                    database.withStorage(it ->
+                            it.enableDeletions(call.argumentsOfType(Boolean.class).contains(true)));
             case "setOptions" -> setOptions(call, database.family(call).options());
             case "setDBOptions" -> setOptions(call, database.options());
             case "enableAutoCompaction" ->
-                    call.handles(ColumnFamily.class)
+                    call.objectsOfType(ColumnFamily.class)
                             .forEach(it -> it.options().set("disableAutoCompactions", false));
             case "cancelAllBackgroundWork" -> database.shutDown();
             case "closeDatabase" -> close(database);
-            case "pauseBackgroundWork" -> database.pause();
-            case "continueBackgroundWork" -> database.resume();
+            case "pauseBackgroundWork" -> database.pauseBackgroundWork();
+            case "continueBackgroundWork" -> database.resumeBackgroundWork();
             case "deleteFilesInRanges" -> {
                 // RocksDB does not promise that any file lies within a range.
             }
@@ -166,29 +170,31 @@ final class DatabaseCalls {
         return true;
     }
 
-    private static byte[] bound(NativeCall call, int index) {
+    private static byte[] keyBound(NativeCall call, int index) {
         return Optional.ofNullable((byte[]) call.arguments().get(index))
                 .filter(key -> key.length > 0)
                 .orElse(null);
     }
 
     private static void flush(NativeCall call, RocksDatabase database) {
-        var named = call.handles(ColumnFamily.class);
+        var named = call.objectsOfType(ColumnFamily.class);
         var families = named.isEmpty() ? List.of(database.family(call)) : named;
-        if (call.options().is("waitForFlush")) {
+        if (call.options().isEnabled("waitForFlush")) {
             database.flush(families);
         } else {
-            database.inBackground(() -> database.flush(families));
+            database.runInBackground(() -> database.flush(families));
         }
     }
 
     private static long[] createFamilies(NativeCall call, RocksDatabase database) {
         var names = call.first(byte[][].class);
-        var options = call.handles(OptionSet.class);
+        var options = call.objectsOfType(OptionSet.class);
         var handles = new long[names.length];
         for (int i = 0; i < names.length; i++) {
             var own = options.get(options.size() == 1 ? 0 : i);
-            handles[i] = NativeHandles.add(database.create(ColumnFamily.name(names[i]), own));
+            handles[i] =
+                    NativeHandles.add(
+                            database.createFamily(ColumnFamily.decodeName(names[i]), own));
         }
         return handles;
     }
@@ -196,15 +202,15 @@ final class DatabaseCalls {
     private static void ingest(NativeCall call, RocksDatabase database) {
         var files = List.of(call.first(String[].class)).stream().map(Path::of).toList();
         database.ingest(database.family(call), files);
-        if (call.options().is("moveFiles")) {
+        if (call.options().isEnabled("moveFiles")) {
             files.forEach(DatabaseFiles::delete);
         }
     }
 
     /// No mutable option is refused, because they all affect only performance or flushing.
     private static void setOptions(NativeCall call, OptionSet options) {
-        var names = call.all(String[].class).getFirst();
-        var values = call.all(String[].class).getLast();
+        var names = call.argumentsOfType(String[].class).getFirst();
+        var values = call.argumentsOfType(String[].class).getLast();
         for (int i = 0; i < names.length; i++) {
             options.set(names[i], OptionDefaults.parse(values[i]));
         }
@@ -217,7 +223,7 @@ final class DatabaseCalls {
         }
         var names = new ArrayList<String>();
         database.withStorage(storage -> {
-            storage.tables().forEach(table -> names.add("/" + table.getFileName()));
+            storage.tableFiles().forEach(table -> names.add("/" + table.getFileName()));
             names.add("/" + ManifestState.CURRENT);
             names.add("/" + storage.manifestFile().getFileName());
             names.add(Long.toString(storage.manifestFile().toFile().length()));
@@ -226,7 +232,7 @@ final class DatabaseCalls {
     }
 
     private static void close(RocksDatabase database) {
-        if (database.snapshots().get() > 0) {
+        if (database.snapshotCount().get() > 0) {
             throw new StatusException(Code.Aborted, "Cannot close DB with unreleased snapshot.");
         }
         database.close();

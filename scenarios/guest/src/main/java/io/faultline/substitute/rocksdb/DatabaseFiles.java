@@ -30,20 +30,20 @@ final class DatabaseFiles {
     }
 
     /// @param action completes "While …" in the error message
-    static void attempt(String action, Path file, Operation operation) {
+    static void runIo(String action, Path file, Operation operation) {
         try {
             operation.run();
         } catch (IOException e) {
-            throw StatusException.io(action, file, e);
+            throw StatusException.ioError(action, file, e);
         }
     }
 
-    static String numbered(long number, String suffix) {
+    static String numberedFileName(long number, String suffix) {
         return String.format(Locale.ROOT, "%06d%s", number, suffix);
     }
 
     /// The number of a log, table or manifest; -1 for any other file name.
-    static long number(String name) {
+    static long fileNumber(String name) {
         return name.matches("\\d{6,18}\\.(log|sst|dbtmp)|MANIFEST-\\d{6,18}")
                 ? Long.parseLong(name.replaceAll("\\D", ""))
                 : -1;
@@ -59,7 +59,7 @@ final class DatabaseFiles {
         try (var in = new FileInputStream(file.toFile())) {
             return in.readAllBytes();
         } catch (IOException e) {
-            throw StatusException.io("reading file", file, e);
+            throw StatusException.ioError("reading file", file, e);
         }
     }
 
@@ -68,13 +68,13 @@ final class DatabaseFiles {
         try {
             return new FileOutputStream(file.toFile());
         } catch (IOException e) {
-            throw StatusException.io("open a file for appending", file, e);
+            throw StatusException.ioError("open a file for appending", file, e);
         }
     }
 
     /// Writes a whole file and syncs it, but not its directory.
     static void write(Path file, byte[] bytes) {
-        attempt(
+        runIo(
                 "appending to file",
                 file,
                 () -> {
@@ -86,7 +86,7 @@ final class DatabaseFiles {
     }
 
     static void append(Path file, byte[] bytes) {
-        attempt(
+        runIo(
                 "appending to file",
                 file,
                 () -> {
@@ -100,7 +100,7 @@ final class DatabaseFiles {
     /// Like RocksDB, it neither creates nor syncs the parent.
     static void createDirectory(Path directory) {
         if (!Files.isDirectory(directory)) {
-            attempt("mkdir if missing", directory, () -> Files.createDirectory(directory));
+            runIo("mkdir if missing", directory, () -> Files.createDirectory(directory));
         }
     }
 
@@ -115,7 +115,7 @@ final class DatabaseFiles {
                 } catch (ClosedByInterruptException _) {
                     // Only a channel can sync a directory, and an interrupt closes it.
                 } catch (IOException e) {
-                    throw StatusException.io("fsync", directory, e);
+                    throw StatusException.ioError("fsync", directory, e);
                 }
             }
         } finally {
@@ -126,10 +126,7 @@ final class DatabaseFiles {
     }
 
     static void rename(Path from, Path to) {
-        attempt(
-                "renaming a file",
-                from,
-                () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+        runIo("renaming a file", from, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
     }
 
     /// Deletes a file or an empty directory. RocksDB only logs a failure to do so.

@@ -39,38 +39,40 @@ final class DatabaseRecovery {
             Map<String, OptionSet> wanted,
             boolean isReadOnly) {
         var recovery = new DatabaseRecovery(storage, options);
-        recovery.load(recovery.manifest(wanted, isReadOnly), wanted, isReadOnly);
+        recovery.load(recovery.loadOrCreateManifest(wanted, isReadOnly), wanted, isReadOnly);
         recovery.replayLogs();
         return new ReadView(recovery.sequence, recovery.trees);
     }
 
-    private ManifestState manifest(Map<String, OptionSet> wanted, boolean isReadOnly) {
+    private ManifestState loadOrCreateManifest(Map<String, OptionSet> wanted, boolean isReadOnly) {
         var current = storage.directory().resolve(ManifestState.CURRENT);
-        if (!wanted.containsKey(ColumnFamily.DEFAULT)) {
-            throw StatusException.invalid("Default column family not specified");
+        if (!wanted.containsKey(ColumnFamily.DEFAULT_NAME)) {
+            throw StatusException.invalidArgument("Default column family not specified");
         }
-        if (Files.exists(current) && options.is("errorIfExists") && !isReadOnly) {
-            throw StatusException.invalid(
+        if (Files.exists(current) && options.isEnabled("errorIfExists") && !isReadOnly) {
+            throw StatusException.invalidArgument(
                     storage.directory() + ": exists (error_if_exists is true)");
         }
         if (Files.exists(current) || isReadOnly) {
             return ManifestState.read(storage.directory());
         }
-        if (!options.is("createIfMissing")) {
-            throw StatusException.invalid(
+        if (!options.isEnabled("createIfMissing")) {
+            throw StatusException.invalidArgument(
                     current + ": does not exist (create_if_missing is false)");
         }
-        if (!storage.logs().isEmpty()) {
+        if (!storage.logFiles().isEmpty()) {
             throw StatusException.corruption(
                     "While creating a new Db, wal_dir contains existing log files: "
-                            + storage.logs().getFirst().getFileName());
+                            + storage.logFiles().getFirst().getFileName());
         }
-        var comparator = wanted.get(ColumnFamily.DEFAULT).order().name().get();
+        var comparator = wanted.get(ColumnFamily.DEFAULT_NAME).keyOrder().name().get();
         var state =
                 new ManifestState(
                         0,
                         0,
-                        List.of(new Stored(0, ColumnFamily.DEFAULT, comparator, 0, List.of())));
+                        List.of(
+                                new Stored(
+                                        0, ColumnFamily.DEFAULT_NAME, comparator, 0, List.of())));
         storage.initialise(state);
         return state;
     }
@@ -85,7 +87,7 @@ final class DatabaseRecovery {
             }
         }
         if (!unopened.isEmpty() && !isReadOnly) {
-            throw StatusException.invalid(
+            throw StatusException.invalidArgument(
                     "Column families not opened: " + String.join(", ", unopened));
         }
         storage.continueFrom(state);
@@ -93,21 +95,21 @@ final class DatabaseRecovery {
     }
 
     private void load(ColumnFamily family) {
-        var order = family.options().order();
-        if (!order.name().get().equals(family.stored().comparator())) {
-            throw StatusException.invalid(
+        var order = family.options().keyOrder();
+        if (!order.name().get().equals(family.storedFiles().comparator())) {
+            throw StatusException.invalidArgument(
                     order.name().get()
                             + ": does not match existing comparator "
-                            + family.stored().comparator());
+                            + family.storedFiles().comparator());
         }
         var tree = new SortedTree(order.comparator());
-        for (long number : family.stored().tables()) {
-            var file = storage.table(number);
+        for (long number : family.storedFiles().tableNumbers()) {
+            var file = storage.tableFile(number);
             if (!Files.exists(file)) {
                 throw StatusException.corruption("Can't access " + file);
             }
             for (var change : DatabaseFiles.readTable(file)) {
-                tree = change.applyTo(tree, family.options().merge());
+                tree = change.applyTo(tree, family.options().mergeFunction());
             }
         }
         storage.families().put(family.id(), family);
@@ -116,15 +118,15 @@ final class DatabaseRecovery {
 
     private void replayLogs() {
         long mode = options.number("walRecoveryMode");
-        for (var file : storage.logs()) {
-            long number = DatabaseStorage.number(file);
+        for (var file : storage.logFiles()) {
+            long number = DatabaseStorage.fileNumber(file);
             if (storage.families().values().stream()
-                    .anyMatch(it -> it.stored().firstLog() <= number)) {
+                    .anyMatch(it -> it.storedFiles().firstLogNumber() <= number)) {
                 var log = RecordFile.parse(DatabaseFiles.read(file));
                 var ending = replay(log.records(), number) ? log.ending() : Ending.CORRUPT;
                 if (ending == Ending.CORRUPT
                         || ending == Ending.TORN && mode != TOLERATE_CORRUPTED_TAIL) {
-                    checkStopAt(file, ending, mode);
+                    checkDamageTolerated(file, ending, mode);
                     return;
                 }
             }
@@ -132,18 +134,18 @@ final class DatabaseRecovery {
     }
 
     /// Fails unless recovery may end at the damage in a log, which drops all later records.
-    private void checkStopAt(Path file, Ending ending, long mode) {
-        if (mode == SKIP_CORRUPTED || !options.is("paranoidChecks")) {
+    private void checkDamageTolerated(Path file, Ending ending, long mode) {
+        if (mode == SKIP_CORRUPTED || !options.isEnabled("paranoidChecks")) {
             throw StatusException.unsupported("skipping damaged log records", file.toString());
         }
         if (mode != POINT_IN_TIME) {
             throw StatusException.corruption("checksum mismatch in " + file);
         }
         for (var family : storage.families().values()) {
-            var stored = family.stored();
+            var stored = family.storedFiles();
             if (ending == Ending.CORRUPT
-                    && stored.firstLog() > DatabaseStorage.number(file)
-                    && !stored.tables().isEmpty()) {
+                    && stored.firstLogNumber() > DatabaseStorage.fileNumber(file)
+                    && !stored.tableNumbers().isEmpty()) {
                 throw StatusException.corruption(
                         "SST file is ahead of WALs in CF " + stored.name());
             }
@@ -157,9 +159,9 @@ final class DatabaseRecovery {
                 var batch = BatchContents.decode(record);
                 sequence = Math.max(sequence, batch.sequence() + batch.count() - 1);
                 for (var change : batch.changes()) {
-                    var family = storage.families().get(change.family());
+                    var family = storage.families().get(change.familyId());
                     if (family != null
-                            && family.stored().firstLog() <= log
+                            && family.storedFiles().firstLogNumber() <= log
                             && change.kind() != KeyChange.Kind.LOG_DATA) {
                         trees.compute(family.id(), (_, tree) -> family.apply(change, tree));
                     }

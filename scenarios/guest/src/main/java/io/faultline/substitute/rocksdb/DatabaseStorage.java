@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 /// database's lock guards it.
 final class DatabaseStorage {
 
-    private static final String LOCK = "LOCK";
+    private static final String LOCK_FILE = "LOCK";
 
     /// A host runs one process, so only this process can hold the lock of a directory.
-    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
     private final Path logDirectory;
@@ -33,8 +33,8 @@ final class DatabaseStorage {
     private final List<WriteAheadLog> closedLogs = new ArrayList<>();
 
     private WriteAheadLog log;
-    private long nextFile;
-    private long manifest;
+    private long nextFileNumber;
+    private long manifestNumber;
     private int lastFamilyId;
     private int deletionsDisabled;
 
@@ -57,19 +57,19 @@ final class DatabaseStorage {
         return families;
     }
 
-    Path table(long number) {
-        return directory.resolve(DatabaseFiles.numbered(number, ".sst"));
+    Path tableFile(long number) {
+        return directory.resolve(DatabaseFiles.numberedFileName(number, ".sst"));
     }
 
     /// The log files, oldest first.
-    List<Path> logs() {
-        return files().filter(file -> file.toString().endsWith(".log") && number(file) >= 0)
-                .sorted((a, b) -> Long.compare(number(a), number(b)))
+    List<Path> logFiles() {
+        return files().filter(file -> file.toString().endsWith(".log") && fileNumber(file) >= 0)
+                .sorted((a, b) -> Long.compare(fileNumber(a), fileNumber(b)))
                 .toList();
     }
 
-    static long number(Path file) {
-        return DatabaseFiles.number(file.getFileName().toString());
+    static long fileNumber(Path file) {
+        return DatabaseFiles.fileNumber(file.getFileName().toString());
     }
 
     private Stream<Path> files() {
@@ -81,15 +81,15 @@ final class DatabaseStorage {
     void lock() {
         DatabaseFiles.createDirectory(directory);
         DatabaseFiles.createDirectory(logDirectory);
-        var file = directory.resolve(LOCK);
-        DatabaseFiles.attempt(
-                "open a file for lock", file, () -> DatabaseFiles.create(file).close());
-        if (!LOCKED.add(directory.normalize())) {
+        var file = directory.resolve(LOCK_FILE);
+        DatabaseFiles.runIo("open a file for lock", file, () -> DatabaseFiles.create(file).close());
+        if (!LOCKED_DIRECTORIES.add(directory.normalize())) {
             throw new StatusException(
                     StatusException.Code.IOError,
                     "lock hold by current process: " + file + ": No locks available");
         }
-        nextFile = Math.max(1, files().mapToLong(DatabaseStorage::number).max().orElse(0) + 1);
+        nextFileNumber =
+                Math.max(1, files().mapToLong(DatabaseStorage::fileNumber).max().orElse(0) + 1);
     }
 
     /// Closes the logs without syncing them, and releases the lock.
@@ -98,15 +98,15 @@ final class DatabaseStorage {
         if (log != null) {
             log.close();
         }
-        LOCKED.remove(directory.normalize());
+        LOCKED_DIRECTORIES.remove(directory.normalize());
     }
 
     void destroy() {
         if (Files.isDirectory(directory)) {
             lock();
-            files().filter(file -> number(file) >= 0).forEach(DatabaseFiles::delete);
+            files().filter(file -> fileNumber(file) >= 0).forEach(DatabaseFiles::delete);
             DatabaseFiles.delete(directory.resolve(ManifestState.CURRENT));
-            DatabaseFiles.delete(directory.resolve(LOCK));
+            DatabaseFiles.delete(directory.resolve(LOCK_FILE));
             DatabaseFiles.delete(logDirectory);
             DatabaseFiles.delete(directory);
             unlock();
@@ -115,33 +115,33 @@ final class DatabaseStorage {
 
     /// Creates an empty database.
     void initialise(ManifestState state) {
-        state.install(directory, nextFile++);
+        state.install(directory, nextFileNumber++);
     }
 
     /// Continues from a manifest, whose column families the caller adds.
     void continueFrom(ManifestState state) {
         lastFamilyId = state.lastFamilyId();
         for (var family : state.families()) {
-            nextFile = Math.max(nextFile, family.firstLog() + 1);
+            nextFileNumber = Math.max(nextFileNumber, family.firstLogNumber() + 1);
         }
     }
 
     /// Flushes everything, and continues with a new log and a new manifest. The old ones may end in
     /// a torn record.
-    void restart(ReadView view) {
+    void flushAndRollFiles(ReadView view) {
         switchLog();
         var next = writeTables(families.values(), view, false);
-        long number = nextFile++;
-        state(view, next).install(directory, number);
-        manifest = number;
+        long number = nextFileNumber++;
+        manifestState(view, next).install(directory, number);
+        manifestNumber = number;
         closedLogs.forEach(WriteAheadLog::close);
         closedLogs.clear();
-        next.forEach((id, files) -> families.get(id).flushed(files));
+        next.forEach((id, files) -> families.get(id).markFlushed(files));
         deleteObsoleteFiles();
     }
 
     private void switchLog() {
-        var next = new WriteAheadLog(logDirectory, nextFile++);
+        var next = new WriteAheadLog(logDirectory, nextFileNumber++);
         if (log != null) {
             closedLogs.add(log);
         }
@@ -169,8 +169,8 @@ final class DatabaseStorage {
                         .toList();
         var next = writeTables(chosen, view, compacts);
         DatabaseFiles.syncDirectory(directory);
-        state(view, next).append(directory, manifest);
-        next.forEach((id, files) -> families.get(id).flushed(files));
+        manifestState(view, next).append(directory, manifestNumber);
+        next.forEach((id, files) -> families.get(id).markFlushed(files));
         deleteObsoleteFiles();
     }
 
@@ -178,8 +178,8 @@ final class DatabaseStorage {
             Collection<ColumnFamily> some, ReadView view, boolean compacts) {
         var next = new TreeMap<Integer, Stored>();
         for (var family : some) {
-            var tables = new ArrayList<>(family.stored().tables());
-            var changes = family.unflushed(view.tree(family));
+            var tables = new ArrayList<>(family.storedFiles().tableNumbers());
+            var changes = family.unflushedChanges(view.tree(family));
             if (compacts || !changes.isEmpty() && needsCompaction(family)) {
                 tables.clear();
                 changes.clear();
@@ -190,54 +190,54 @@ final class DatabaseStorage {
             if (!changes.isEmpty()) {
                 tables.add(writeTable(changes));
             }
-            next.put(family.id(), family.stored().with(log.number(), tables));
+            next.put(family.id(), family.storedFiles().withFiles(log.number(), tables));
         }
         return next;
     }
 
     private static boolean needsCompaction(ColumnFamily family) {
-        return !family.options().is("disableAutoCompactions")
-                && family.stored().tables().size()
+        return !family.options().isEnabled("disableAutoCompactions")
+                && family.storedFiles().tableNumbers().size()
                         >= family.options().number("level0FileNumCompactionTrigger");
     }
 
     private long writeTable(List<KeyChange> changes) {
-        long number = nextFile++;
-        DatabaseFiles.writeTable(table(number), changes);
+        long number = nextFileNumber++;
+        DatabaseFiles.writeTable(tableFile(number), changes);
         return number;
     }
 
     /// The manifest record in which some column families have other files.
-    private ManifestState state(ReadView view, Map<Integer, Stored> changed) {
+    private ManifestState manifestState(ReadView view, Map<Integer, Stored> changed) {
         var all = new TreeMap<Integer, Stored>();
-        families.forEach((id, family) -> all.put(id, family.stored()));
+        families.forEach((id, family) -> all.put(id, family.storedFiles()));
         all.putAll(changed);
         return new ManifestState(view.sequence(), lastFamilyId, List.copyOf(all.values()));
     }
 
-    ColumnFamily create(String name, OptionSet options, ReadView view) {
-        var comparator = options.order().name().get();
+    ColumnFamily createFamily(String name, OptionSet options, ReadView view) {
+        var comparator = options.keyOrder().name().get();
         var files = new Stored(++lastFamilyId, name, comparator, log.number(), List.of());
-        state(view, Map.of(files.id(), files)).append(directory, manifest);
+        manifestState(view, Map.of(files.id(), files)).append(directory, manifestNumber);
         var family = new ColumnFamily(files, options);
         families.put(family.id(), family);
         return family;
     }
 
-    void drop(ColumnFamily family, ReadView view) {
+    void dropFamily(ColumnFamily family, ReadView view) {
         families.remove(family.id());
-        state(view, Map.of()).append(directory, manifest);
+        manifestState(view, Map.of()).append(directory, manifestNumber);
         deleteObsoleteFiles();
     }
 
     /// Adds a table whose keys have no unflushed changes.
     void ingest(ColumnFamily family, List<KeyChange> changes, ReadView view) {
-        var tables = new ArrayList<>(family.stored().tables());
+        var tables = new ArrayList<>(family.storedFiles().tableNumbers());
         tables.add(writeTable(changes));
         DatabaseFiles.syncDirectory(directory);
-        var files = family.stored().with(family.stored().firstLog(), tables);
-        state(view, Map.of(family.id(), files)).append(directory, manifest);
-        family.store(files);
+        var files = family.storedFiles().withFiles(family.storedFiles().firstLogNumber(), tables);
+        manifestState(view, Map.of(family.id(), files)).append(directory, manifestNumber);
+        family.setStoredFiles(files);
     }
 
     /// Copies the tables into a new database. Everything must have been flushed.
@@ -245,23 +245,23 @@ final class DatabaseStorage {
         var temporary = target.resolveSibling(target.getFileName() + ".tmp");
         DatabaseFiles.list(temporary).forEach(it -> DatabaseFiles.delete(temporary.resolve(it)));
         DatabaseFiles.createDirectory(temporary);
-        for (var table : tables()) {
+        for (var table : tableFiles()) {
             DatabaseFiles.write(temporary.resolve(table.getFileName()), DatabaseFiles.read(table));
         }
-        state(view, Map.of()).install(temporary, manifest);
+        manifestState(view, Map.of()).install(temporary, manifestNumber);
         DatabaseFiles.rename(temporary, target);
         DatabaseFiles.syncDirectory(target);
     }
 
-    List<Path> tables() {
+    List<Path> tableFiles() {
         return families.values().stream()
-                .flatMap(family -> family.stored().tables().stream())
-                .map(this::table)
+                .flatMap(family -> family.storedFiles().tableNumbers().stream())
+                .map(this::tableFile)
                 .toList();
     }
 
     Path manifestFile() {
-        return directory.resolve(ManifestState.fileName(manifest));
+        return directory.resolve(ManifestState.fileName(manifestNumber));
     }
 
     void disableDeletions() {
@@ -276,12 +276,15 @@ final class DatabaseStorage {
         if (deletionsDisabled > 0) {
             return;
         }
-        var live = new HashSet<>(tables());
+        var live = new HashSet<>(tableFiles());
         live.add(manifestFile());
         long firstLog =
-                families.values().stream().mapToLong(it -> it.stored().firstLog()).min().orElse(0);
-        files().filter(file -> number(file) >= 0 && !live.contains(file))
-                .filter(file -> !file.toString().endsWith(".log") || number(file) < firstLog)
+                families.values().stream()
+                        .mapToLong(it -> it.storedFiles().firstLogNumber())
+                        .min()
+                        .orElse(0);
+        files().filter(file -> fileNumber(file) >= 0 && !live.contains(file))
+                .filter(file -> !file.toString().endsWith(".log") || fileNumber(file) < firstLog)
                 .forEach(DatabaseFiles::delete);
     }
 }

@@ -2,9 +2,9 @@ package io.faultline.substitute.rocksdb;
 
 /// One entry of a write batch in the RocksDB substitute, such as a put, merge or delete.
 ///
-/// @param family the id of its column family
+/// @param familyId the id of its column family
 /// @param value the end of the range for `DELETE_RANGE`; null for kinds without a value
-record KeyChange(Kind kind, int family, byte[] key, byte[] value) {
+record KeyChange(Kind kind, int familyId, byte[] key, byte[] value) {
 
     /// The tags are those of RocksDB's batch format.
     enum Kind {
@@ -41,7 +41,7 @@ record KeyChange(Kind kind, int family, byte[] key, byte[] value) {
 
     /// The change that a call describes by its buffers and its optional column family.
     static KeyChange of(Kind kind, NativeCall call) {
-        var family = call.handleOr(ColumnFamily.class, null);
+        var family = call.objectOrDefault(ColumnFamily.class, null);
         var buffers = call.buffers();
         if (buffers.size() != (kind.hasValue ? 2 : 1)) {
             throw call.unsupported();
@@ -61,14 +61,14 @@ record KeyChange(Kind kind, int family, byte[] key, byte[] value) {
             case LOG_DATA -> tree;
             case MERGE -> {
                 if (merge == null) {
-                    throw StatusException.invalid(
+                    throw StatusException.invalidArgument(
                             "Merge requires `ColumnFamilyOptions::merge_operator != nullptr`");
                 }
                 yield tree.put(key, merge.merge(tree.get(key), value));
             }
             case DELETE_RANGE -> {
                 if (tree.order().compare(key, value) > 0) {
-                    throw StatusException.invalid("end key comes before start key");
+                    throw StatusException.invalidArgument("end key comes before start key");
                 }
                 yield tree.removeRange(key, value);
             }

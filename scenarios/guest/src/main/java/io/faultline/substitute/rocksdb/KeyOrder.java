@@ -22,8 +22,8 @@ record KeyOrder(Supplier<String> name, Comparator<byte[]> comparator) {
         if (!call.method().equals("createNewComparator")) {
             throw call.unsupported();
         }
-        var name = NativeCall.find(call.owner(), "name", 0);
-        var compare = NativeCall.find(call.owner(), "compare", 2);
+        var name = NativeCall.findMethod(call.owner(), "name", 0);
+        var compare = NativeCall.findMethod(call.owner(), "compare", 2);
         var target = call.receiver();
         return NativeHandles.add(
                 new KeyOrder(

@@ -20,23 +20,24 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
     /// A column family on the disk.
     ///
     /// @param name its bytes as ISO 8859-1
-    /// @param firstLog the oldest log that may have changes that are not in the tables
-    /// @param tables file numbers, oldest first
-    record Stored(int id, String name, String comparator, long firstLog, List<Long> tables) {
+    /// @param firstLogNumber the oldest log that may have changes that are not in the tables
+    /// @param tableNumbers file numbers, oldest first
+    record Stored(
+            int id, String name, String comparator, long firstLogNumber, List<Long> tableNumbers) {
 
-        Stored with(long newFirstLog, List<Long> newTables) {
+        Stored withFiles(long newFirstLog, List<Long> newTables) {
             return new Stored(id, name, comparator, newFirstLog, List.copyOf(newTables));
         }
     }
 
     static String fileName(long number) {
-        return "MANIFEST-" + DatabaseFiles.numbered(number, "");
+        return "MANIFEST-" + DatabaseFiles.numberedFileName(number, "");
     }
 
     /// Writes a new manifest and makes it the current one, durably.
     void install(Path directory, long number) {
         DatabaseFiles.write(directory.resolve(fileName(number)), encode());
-        var temporary = directory.resolve(DatabaseFiles.numbered(number, ".dbtmp"));
+        var temporary = directory.resolve(DatabaseFiles.numberedFileName(number, ".dbtmp"));
         DatabaseFiles.write(
                 temporary, (fileName(number) + "\n").getBytes(StandardCharsets.US_ASCII));
         DatabaseFiles.rename(temporary, directory.resolve(CURRENT));
@@ -56,9 +57,9 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
                 out.writeInt(family.id);
                 out.writeUTF(family.name);
                 out.writeUTF(family.comparator);
-                out.writeLong(family.firstLog);
-                out.writeInt(family.tables.size());
-                for (long table : family.tables) {
+                out.writeLong(family.firstLogNumber);
+                out.writeInt(family.tableNumbers.size());
+                for (long table : family.tableNumbers) {
                     out.writeLong(table);
                 }
             }
@@ -75,7 +76,7 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
         var current =
                 new String(
                         DatabaseFiles.read(directory.resolve(CURRENT)), StandardCharsets.US_ASCII);
-        if (!current.endsWith("\n") || DatabaseFiles.number(current.strip()) < 0) {
+        if (!current.endsWith("\n") || DatabaseFiles.fileNumber(current.strip()) < 0) {
             throw StatusException.corruption("CURRENT file corrupted");
         }
         var file = directory.resolve(current.strip());
@@ -87,7 +88,7 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
             return decode(
                     new DataInputStream(new ByteArrayInputStream(manifest.records().getLast())));
         } catch (IOException e) {
-            throw StatusException.io("reading file", file, e);
+            throw StatusException.ioError("reading file", file, e);
         }
     }
 
@@ -102,7 +103,7 @@ record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
                             in.readLong(),
                             new ArrayList<>());
             for (int count = in.readInt(); count > 0; count--) {
-                family.tables.add(in.readLong());
+                family.tableNumbers.add(in.readLong());
             }
             state.families.add(family);
         }

@@ -16,8 +16,10 @@ interface MergeFunction {
     static Object execute(NativeCall call) {
         return NativeHandles.add(
                 switch (call.arguments().isEmpty() ? null : call.arguments().getFirst()) {
-                    case Character delimiter -> append(new byte[] {(byte) delimiter.charValue()});
-                    case String delimiter -> append(delimiter.getBytes(StandardCharsets.UTF_8));
+                    case Character delimiter ->
+                            stringAppend(new byte[] {(byte) delimiter.charValue()});
+                    case String delimiter ->
+                            stringAppend(delimiter.getBytes(StandardCharsets.UTF_8));
                     case null -> named("uint64add");
                     default -> throw call.unsupported();
                 });
@@ -25,7 +27,7 @@ interface MergeFunction {
 
     static MergeFunction named(String name) {
         return switch (name) {
-            case "stringappend", "stringappendtest" -> append(new byte[] {','});
+            case "stringappend", "stringappendtest" -> stringAppend(new byte[] {','});
             case "put", "put_v1" -> (_, operand) -> operand;
             case "max" ->
                     (existing, operand) ->
@@ -34,13 +36,13 @@ interface MergeFunction {
                     (existing, operand) ->
                             ByteBuffer.allocate(Long.BYTES)
                                     .order(ByteOrder.LITTLE_ENDIAN)
-                                    .putLong(decode(existing) + decode(operand))
+                                    .putLong(decodeUint64(existing) + decodeUint64(operand))
                                     .array();
             default -> throw StatusException.unsupported("this merge operator", name);
         };
     }
 
-    private static MergeFunction append(byte[] delimiter) {
+    private static MergeFunction stringAppend(byte[] delimiter) {
         return (existing, operand) ->
                 existing == null
                         ? operand
@@ -52,7 +54,7 @@ interface MergeFunction {
     }
 
     /// RocksDB counts a value of any other length as 0.
-    private static long decode(byte[] value) {
+    private static long decodeUint64(byte[] value) {
         return value == null || value.length != Long.BYTES
                 ? 0
                 : ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).getLong();

@@ -19,13 +19,13 @@ import java.util.Optional;
 record NativeCall(Class<?> owner, String method, Object receiver, List<Object> arguments) {
 
     /// The object behind the first argument.
-    <T> T self(Class<T> type) {
+    <T> T selfObject(Class<T> type) {
         return handle(0, type);
     }
 
     /// The object behind an argument; null for a null pointer.
     <T> T handle(int index, Class<T> type) {
-        var object = NativeHandles.get(number(index));
+        var object = NativeHandles.get(longArgument(index));
         if (object != null && !type.isInstance(object)) {
             throw unsupported();
         }
@@ -34,7 +34,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
 
     /// The objects of a type behind all pointers and arrays of pointers. Only for methods whose
     /// `long` arguments are all pointers.
-    <T> List<T> handles(Class<T> type) {
+    <T> List<T> objectsOfType(Class<T> type) {
         var found = new ArrayList<T>();
         for (var argument : arguments) {
             var pointers =
@@ -53,29 +53,29 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
         return found;
     }
 
-    /// The first of [#handles], or a default.
-    <T> T handleOr(Class<T> type, T absent) {
-        var found = handles(type);
+    /// The first of [#objectsOfType], or a default.
+    <T> T objectOrDefault(Class<T> type, T absent) {
+        var found = objectsOfType(type);
         return found.isEmpty() ? absent : found.getFirst();
     }
 
     /// The options among the pointers, or the defaults.
     OptionSet options() {
-        return handleOr(OptionSet.class, OptionSet.DEFAULTS);
+        return objectOrDefault(OptionSet.class, OptionSet.DEFAULTS);
     }
 
-    long number(int index) {
+    long longArgument(int index) {
         return ((Number) arguments.get(index)).longValue();
     }
 
     /// All arguments of a type.
-    <T> List<T> all(Class<T> type) {
+    <T> List<T> argumentsOfType(Class<T> type) {
         return arguments.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /// The first argument of a type.
     <T> T first(Class<T> type) {
-        return all(type).stream().findFirst().orElseThrow(this::unsupported);
+        return argumentsOfType(type).stream().findFirst().orElseThrow(this::unsupported);
     }
 
     /// The byte arrays and buffers, each limited by the length, or offset and length, that follow
@@ -90,9 +90,9 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
                         case null, default -> null;
                     };
             if (whole != null && isInt(i + 1) && isInt(i + 2)) {
-                buffers.add(whole.slice((int) number(i + 1), (int) number(i + 2)));
+                buffers.add(whole.slice((int) longArgument(i + 1), (int) longArgument(i + 2)));
             } else if (whole != null) {
-                buffers.add(isInt(i + 1) ? whole.slice(0, (int) number(i + 1)) : whole);
+                buffers.add(isInt(i + 1) ? whole.slice(0, (int) longArgument(i + 1)) : whole);
             }
         }
         return buffers;
@@ -121,7 +121,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     /// Copies as much of a value as fits into the last of the [#buffers].
     ///
     /// @return the value's full length
-    int fill(byte[] value) {
+    int fillOutputBuffer(byte[] value) {
         var target = buffers().getLast();
         target.put(value, 0, Math.min(value.length, target.remaining()));
         return value.length;
@@ -138,7 +138,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
 
     /// Creates an object of the program's rocksdbjni, with the public constructor that takes this
     /// number of arguments.
-    Object create(String simpleName, Object... values) {
+    Object newInstance(String simpleName, Object... values) {
         try {
             return Arrays.stream(type(simpleName).getConstructors())
                     .filter(it -> it.getParameterCount() == values.length)
@@ -151,7 +151,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     }
 
     /// A constant of an enum of the program's rocksdbjni.
-    Object constant(String simpleName, String name) {
+    Object enumConstant(String simpleName, String name) {
         return Arrays.stream(type(simpleName).getEnumConstants())
                 .filter(it -> ((Enum<?>) it).name().equals(name))
                 .findFirst()
@@ -159,7 +159,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     }
 
     /// The public method that has this name and number of parameters.
-    static Method find(Class<?> type, String name, int parameters) {
+    static Method findMethod(Class<?> type, String name, int parameters) {
         return Arrays.stream(type.getMethods())
                 .filter(it -> it.getName().equals(name) && it.getParameterCount() == parameters)
                 .findFirst()
@@ -180,7 +180,7 @@ record NativeCall(Class<?> owner, String method, Object receiver, List<Object> a
     }
 
     /// Zero or false, as the method's result type requires.
-    Object zero() {
+    Object zeroResult() {
         for (var declared : owner.getDeclaredMethods()) {
             if (!Modifier.isPublic(declared.getModifiers())
                     && (declared.getName().equals(method)

@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /// RocksDB substitute. Handles are never reused, so a use after free is detected.
 final class NativeHandles {
 
-    private static final long FIRST = 0x7f00_0000_0000L;
-    private static final AtomicLong NEXT = new AtomicLong(FIRST);
+    private static final long FIRST_HANDLE = 0x7f00_0000_0000L;
+    private static final AtomicLong NEXT_HANDLE = new AtomicLong(FIRST_HANDLE);
     private static final Map<Long, Object> OBJECTS = new ConcurrentHashMap<>();
 
     private NativeHandles() {}
 
     static long add(Object object) {
-        long handle = NEXT.getAndIncrement();
+        long handle = NEXT_HANDLE.getAndIncrement();
         OBJECTS.put(handle, object);
         return handle;
     }

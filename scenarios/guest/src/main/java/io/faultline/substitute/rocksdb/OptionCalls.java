@@ -11,7 +11,7 @@ import java.util.Set;
 final class OptionCalls {
 
     /// Options that change results and are implemented only for their default value.
-    private static final Set<String> DEFAULT_ONLY =
+    private static final Set<String> DEFAULT_ONLY_OPTIONS =
             keys(
                     """
                     allowBlockingFlush allowGlobalSeqNo avoidFlushDuringRecovery bestEffortsRecovery
@@ -21,7 +21,7 @@ final class OptionCalls {
                     """);
 
     /// Methods without a getter that affect only performance or the information log.
-    private static final Set<String> TUNING =
+    private static final Set<String> TUNING_METHODS =
             keys(
                     """
                     optimizeForPointLookup setBottommostCompressionOptions setCompactionOptionsFIFO
@@ -32,12 +32,12 @@ final class OptionCalls {
                     """);
 
     /// The compaction styles that never drop data: level and universal.
-    private static final List<Long> COMPACTION_STYLES = List.of(0L, 1L);
+    private static final List<Long> SUPPORTED_COMPACTION_STYLES = List.of(0L, 1L);
 
-    private static final String MEMTABLE = "memTableFactoryName";
+    private static final String MEMTABLE_FACTORY_OPTION = "memTableFactoryName";
 
     /// The factory of each kind of memtable.
-    private static final Map<String, String> MEMTABLES =
+    private static final Map<String, String> MEMTABLE_FACTORIES =
             Map.of(
                     "SkipListMemTableConfig", "SkipListFactory",
                     "HashSkipListMemTableConfig", "HashSkipListRepFactory",
@@ -47,7 +47,7 @@ final class OptionCalls {
     private OptionCalls() {}
 
     private static Set<String> keys(String names) {
-        return Set.of(OptionSet.key(names).split("\\s+"));
+        return Set.of(OptionSet.normalisedKey(names).split("\\s+"));
     }
 
     static Object execute(NativeCall call) {
@@ -58,16 +58,20 @@ final class OptionCalls {
         if (method.endsWith("FromProps")) {
             return NativeHandles.add(parse(call.first(String.class)));
         }
-        var options = call.self(OptionSet.class);
-        if (TUNING.contains(OptionSet.key(method))) {
+        var options = call.selfObject(OptionSet.class);
+        if (TUNING_METHODS.contains(OptionSet.normalisedKey(method))) {
             return null;
         }
         return switch (method) {
             case "tableFactoryName" -> "BlockBasedTable";
-            case MEMTABLE -> Objects.requireNonNullElse(options.get(MEMTABLE), "SkipListFactory");
+            case MEMTABLE_FACTORY_OPTION ->
+                    Objects.requireNonNullElse(
+                            options.get(MEMTABLE_FACTORY_OPTION), "SkipListFactory");
             case "setMemTableFactory" ->
-                    options.set(MEMTABLE, MEMTABLES.get(TuningCalls.classOf(call, 1)));
-            case "oldDefaults" -> oldDefaults(call, options);
+                    options.set(
+                            MEMTABLE_FACTORY_OPTION,
+                            MEMTABLE_FACTORIES.get(TuningCalls.classOf(call, 1)));
+            case "oldDefaults" -> applyOldDefaults(call, options);
             case "statistics" ->
                     options.get(method) instanceof TickerCounts it ? NativeHandles.add(it) : 0;
             case "setStatistics" -> options.set("statistics", call.handle(1, TickerCounts.class));
@@ -77,26 +81,26 @@ final class OptionCalls {
                     options.set("mergeOperator", MergeFunction.named(call.first(String.class)));
             case "setComparatorHandle" -> options.set("comparator", comparator(call));
             case "useFixedLengthPrefixExtractor", "useCappedPrefixExtractor" ->
-                    options.set("prefixLength", call.number(1));
+                    options.set("prefixLength", call.longArgument(1));
             case "optimizeLevelStyleCompaction", "optimizeUniversalStyleCompaction" ->
-                    options.set("writeBufferSize", call.number(1) / 4)
+                    options.set("writeBufferSize", call.longArgument(1) / 4)
                             .set("compactionStyle", method.contains("Level") ? 0 : 1);
             case "optimizeForSmallDb" -> options.set("writeBufferSize", 2 << 20);
             case "prepareForBulkLoad" -> options.set("disableAutoCompactions", true);
             case "dbPathsLen", "cfPathsLen" -> 0;
             case "setEnv" -> {
-                if (call.number(1) != TuningCalls.defaultEnv()) {
+                if (call.longArgument(1) != TuningCalls.defaultEnv()) {
                     throw call.unsupported();
                 }
                 yield null;
             }
-            default -> access(call, options);
+            default -> getOrSetOption(call, options);
         };
     }
 
     /// Applies the former defaults that affect flushing or recovery.
-    private static OptionSet oldDefaults(NativeCall call, OptionSet options) {
-        if (call.number(1) < 4 || call.number(1) == 4 && call.number(2) < 7) {
+    private static OptionSet applyOldDefaults(NativeCall call, OptionSet options) {
+        if (call.longArgument(1) < 4 || call.longArgument(1) == 4 && call.longArgument(2) < 7) {
             options.set("writeBufferSize", 4 << 20);
         }
         boolean hasDatabaseOptions = call.owner().getSimpleName().equals("Options");
@@ -105,14 +109,14 @@ final class OptionCalls {
 
     private static OptionSet create(NativeCall call) {
         var options = new OptionSet();
-        var sources = call.handles(OptionSet.class);
+        var sources = call.objectsOfType(OptionSet.class);
         if (sources.size() == 2) {
-            options.addAll(sources.getFirst(), OptionDefaults::isOfDatabase)
-                    .addAll(sources.getLast(), key -> !OptionDefaults.isOfDatabase(key));
+            options.addAll(sources.getFirst(), OptionDefaults::isDatabaseOption)
+                    .addAll(sources.getLast(), key -> !OptionDefaults.isDatabaseOption(key));
         } else if (sources.size() == 1) {
             options.addAll(sources.getFirst(), _ -> true);
         }
-        var flags = call.all(Boolean.class);
+        var flags = call.argumentsOfType(Boolean.class);
         var names =
                 call.method().equals("newReadOptions")
                         ? List.of("verifyChecksums", "fillCache")
@@ -148,7 +152,7 @@ final class OptionCalls {
         return call.handle(1, KeyOrder.class);
     }
 
-    private static Object access(NativeCall call, OptionSet options) {
+    private static Object getOrSetOption(NativeCall call, OptionSet options) {
         if (call.method().startsWith("set") && call.arguments().size() == 2) {
             set(options, call.method().substring(3), call.arguments().get(1));
             return null;
@@ -161,14 +165,14 @@ final class OptionCalls {
     }
 
     private static void set(OptionSet options, String name, Object value) {
-        var key = OptionSet.key(name);
-        var standard = OptionDefaults.of(key);
+        var key = OptionSet.normalisedKey(name);
+        var standard = OptionDefaults.defaultValue(key);
         var plain = value instanceof Number number ? (Object) number.longValue() : value;
         if (standard == null) {
             throw StatusException.unsupported("this option", name);
         }
-        if (DEFAULT_ONLY.contains(key) && !standard.equals(plain)
-                || key.equals("compactionstyle") && !COMPACTION_STYLES.contains(plain)
+        if (DEFAULT_ONLY_OPTIONS.contains(key) && !standard.equals(plain)
+                || key.equals("compactionstyle") && !SUPPORTED_COMPACTION_STYLES.contains(plain)
                 || standard instanceof Boolean != value instanceof Boolean) {
             throw StatusException.unsupported("this option", name + "=" + value);
         }

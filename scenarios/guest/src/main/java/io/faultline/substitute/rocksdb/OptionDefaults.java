@@ -8,7 +8,7 @@ import java.util.Map;
 final class OptionDefaults {
 
     private static final Map<String, Object> DATABASE =
-            table(
+            parseSettings(
                     """
                     accessHintOnCompactionStart=1 adviseRandomOnOpen=true allow2pc=false
                     allowConcurrentMemtableWrite=true allowFAllocate=true allowIngestBehind=false
@@ -43,7 +43,7 @@ final class OptionDefaults {
                     """);
 
     private static final Map<String, Object> COLUMN_FAMILY =
-            table(
+            parseSettings(
                     """
                     arenaBlockSize=0 blobCompactionReadaheadSize=0 blobCompressionType=0
                     blobFileSize=268435456 blobFileStartingLevel=0
@@ -70,8 +70,8 @@ final class OptionDefaults {
                     """);
 
     /// For reads, writes, flushes and ingestion.
-    private static final Map<String, Object> CALL =
-            table(
+    private static final Map<String, Object> PER_CALL =
+            parseSettings(
                     """
                     allowBlockingFlush=true allowGlobalSeqNo=true allowWriteStall=false
                     asyncIo=false autoPrefixMode=false backgroundPurgeOnIteratorCleanup=false
@@ -89,11 +89,11 @@ final class OptionDefaults {
     private OptionDefaults() {}
 
     /// Reads `name=value …`.
-    static Map<String, Object> table(String settings) {
+    static Map<String, Object> parseSettings(String settings) {
         var values = new HashMap<String, Object>();
         for (var setting : settings.split("\\s+")) {
             var parts = setting.split("=", 2);
-            values.put(OptionSet.key(parts[0]), parse(parts[1]));
+            values.put(OptionSet.normalisedKey(parts[0]), parse(parts[1]));
         }
         return values;
     }
@@ -111,16 +111,17 @@ final class OptionDefaults {
     }
 
     /// @return null if the option is unknown
-    static Object of(String key) {
+    static Object defaultValue(String key) {
         return switch (key) {
             case "compressionperlevel" -> new byte[0];
             case "maxbytesforlevelmultiplieradditional" -> new int[] {1, 1, 1, 1, 1, 1, 1};
-            default -> CALL.getOrDefault(key, DATABASE.getOrDefault(key, COLUMN_FAMILY.get(key)));
+            default ->
+                    PER_CALL.getOrDefault(key, DATABASE.getOrDefault(key, COLUMN_FAMILY.get(key)));
         };
     }
 
     /// Whether an option belongs to `DBOptions`.
-    static boolean isOfDatabase(String key) {
+    static boolean isDatabaseOption(String key) {
         return DATABASE.containsKey(key);
     }
 }

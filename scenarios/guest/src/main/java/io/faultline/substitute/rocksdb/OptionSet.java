@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /// Holds the values of one `Options`, `ReadOptions` or similar object in the RocksDB substitute,
-/// falling back to [OptionDefaults]. Names are normalised by [#key].
+/// falling back to [OptionDefaults]. Names are normalised by [#normalisedKey].
 final class OptionSet {
 
     /// Nothing may be set in it.
@@ -16,23 +16,23 @@ final class OptionSet {
 
     /// The same key for `setLevelZeroStopWritesTrigger` without `set`, its getter, and
     /// `level0_stop_writes_trigger`.
-    static String key(String name) {
+    static String normalisedKey(String name) {
         return name.toLowerCase(Locale.ROOT).replace("_", "").replace("levelzero", "level0");
     }
 
     /// @param value null to restore the default
     OptionSet set(String name, Object value) {
-        values.compute(key(name), (_, _) -> value);
+        values.compute(normalisedKey(name), (_, _) -> value);
         return this;
     }
 
     /// @return null if it is not set and has no default
     Object get(String name) {
-        var key = key(name);
-        return values.getOrDefault(key, OptionDefaults.of(key));
+        var key = normalisedKey(name);
+        return values.getOrDefault(key, OptionDefaults.defaultValue(key));
     }
 
-    boolean is(String name) {
+    boolean isEnabled(String name) {
         return (Boolean) get(name);
     }
 
@@ -59,12 +59,12 @@ final class OptionSet {
         return new OptionSet().addAll(this, _ -> true);
     }
 
-    KeyOrder order() {
+    KeyOrder keyOrder() {
         return get("comparator") instanceof KeyOrder order ? order : KeyOrder.BYTEWISE;
     }
 
     /// @return null if there is no merge operator
-    MergeFunction merge() {
+    MergeFunction mergeFunction() {
         return (MergeFunction) get("mergeOperator");
     }
 }

@@ -35,7 +35,7 @@ final class ReadCalls {
                 if (call.buffers().size() == 1) {
                     yield value;
                 }
-                yield value == null ? NOT_FOUND : call.fill(value);
+                yield value == null ? NOT_FOUND : call.fillOutputBuffer(value);
             }
             case "keyExists", "keyExistsDirect", "keyMayExist", "keyMayExistDirect" ->
                     value() != null;
@@ -47,51 +47,51 @@ final class ReadCalls {
                 var value = value();
                 yield value == null
                         ? new int[] {ABSENT, 0}
-                        : new int[] {PRESENT_WITH_VALUE, call.fill(value)};
+                        : new int[] {PRESENT_WITH_VALUE, call.fillOutputBuffer(value)};
             }
             case "multiGet" -> multiGet();
             case "iterator", "iteratorCF" -> iterators(List.of(database.family(call)))[0];
-            case "iterators" -> iterators(call.handles(ColumnFamily.class));
+            case "iterators" -> iterators(call.objectsOfType(ColumnFamily.class));
             case "getSnapshot" -> {
-                database.snapshots().incrementAndGet();
-                yield NativeHandles.add(latest());
+                database.snapshotCount().incrementAndGet();
+                yield NativeHandles.add(latestView());
             }
             case "releaseSnapshot" -> {
                 call.handle(1, ReadView.class);
-                NativeHandles.remove(call.number(1));
-                yield database.snapshots().decrementAndGet();
+                NativeHandles.remove(call.longArgument(1));
+                yield database.snapshotCount().decrementAndGet();
             }
-            case "getLatestSequenceNumber" -> latest().sequence();
+            case "getLatestSequenceNumber" -> latestView().sequence();
             case "getLongProperty" -> property(database.family(call));
             case "getProperty" -> Long.toString(property(database.family(call)));
             case "getAggregatedLongProperty" ->
                     database.families().stream().mapToLong(this::property).sum();
-            case "getApproximateSizes" -> sizes();
+            case "getApproximateSizes" -> approximateSizes();
             case "numberLevels" -> database.family(call).options().get("numLevels");
             default -> throw call.unsupported();
         };
     }
 
-    private ReadView latest() {
+    private ReadView latestView() {
         return database.view(OptionSet.DEFAULTS);
     }
 
     private byte[] value() {
         var tree = database.view(call.options()).tree(database.family(call));
         var value = tree.get(call.bytes(0));
-        database.count("NUMBER_KEYS_READ", 1);
-        database.count("BYTES_READ", value == null ? 0 : value.length);
+        database.addToTicker("NUMBER_KEYS_READ", 1);
+        database.addToTicker("BYTES_READ", value == null ? 0 : value.length);
         return NativeCall.copy(value);
     }
 
     private byte[][] multiGet() {
-        if (!call.all(ByteBuffer[].class).isEmpty()) {
+        if (!call.argumentsOfType(ByteBuffer[].class).isEmpty()) {
             throw StatusException.unsupported("this call", "RocksDB.multiGetByteBuffers");
         }
         var keys = call.first(byte[][].class);
-        var offsets = call.all(int[].class).getFirst();
-        var lengths = call.all(int[].class).getLast();
-        var families = call.handles(ColumnFamily.class);
+        var offsets = call.argumentsOfType(int[].class).getFirst();
+        var lengths = call.argumentsOfType(int[].class).getLast();
+        var families = call.objectsOfType(ColumnFamily.class);
         var view = database.view(call.options());
         var values = new byte[keys.length][];
         for (int i = 0; i < keys.length; i++) {
@@ -119,22 +119,22 @@ final class ReadCalls {
             throw new StatusException(StatusException.Code.NotFound, "NotFound");
         }
         return switch (name.substring("rocksdb.".length())) {
-            case "estimate-num-keys" -> latest().tree(family).size();
-            case "num-snapshots" -> database.snapshots().get();
+            case "estimate-num-keys" -> latestView().tree(family).size();
+            case "num-snapshots" -> database.snapshotCount().get();
             case "background-errors" -> database.hasFailed() ? 1 : 0;
             case "num-entries-active-mem-table" -> family.unflushedEntries();
             case "cur-size-active-mem-table", "cur-size-all-mem-tables", "size-all-mem-tables" ->
                     family.unflushedBytes();
             case "total-sst-files-size", "live-sst-files-size", "estimate-live-data-size" ->
                     database.tableBytes(family);
-            case "num-files-at-level0" -> family.stored().tables().size();
+            case "num-files-at-level0" -> family.storedFiles().tableNumbers().size();
             default -> 0;
         };
     }
 
-    private long[] sizes() {
-        var bounds = call.handles(SliceBytes.class);
-        var tree = latest().tree(database.family(call));
+    private long[] approximateSizes() {
+        var bounds = call.objectsOfType(SliceBytes.class);
+        var tree = latestView().tree(database.family(call));
         var sizes = new long[bounds.size() / 2];
         for (int i = 0; i < sizes.length; i++) {
             var size = new AtomicLong();

@@ -10,6 +10,6 @@ record ReadView(long sequence, Map<Integer, SortedTree> trees) {
 
     SortedTree tree(ColumnFamily family) {
         var tree = trees.get(family.id());
-        return tree == null ? new SortedTree(family.options().order().comparator()) : tree;
+        return tree == null ? new SortedTree(family.options().keyOrder().comparator()) : tree;
     }
 }

@@ -14,9 +14,9 @@ import java.util.zip.CRC32C;
 record RecordFile(List<byte[]> records, Ending ending) {
 
     private static final byte MARKER = (byte) 0xff;
-    private static final int HEADER = 10;
-    private static final int TRAILER = 5;
-    private static final int SECTOR = 512;
+    private static final int HEADER_BYTES = 10;
+    private static final int TRAILER_BYTES = 5;
+    private static final int SECTOR_BYTES = 512;
 
     enum Ending {
         COMPLETE,
@@ -26,7 +26,7 @@ record RecordFile(List<byte[]> records, Ending ending) {
     }
 
     static byte[] frame(byte[] payload) {
-        var record = ByteBuffer.allocate(HEADER + payload.length + TRAILER);
+        var record = ByteBuffer.allocate(HEADER_BYTES + payload.length + TRAILER_BYTES);
         record.put(MARKER).putInt(payload.length).putInt(checksum(record.array(), 1, 4));
         record.put(MARKER).put(payload).putInt(checksum(payload, 0, payload.length));
         return record.put(MARKER).array();
@@ -37,32 +37,34 @@ record RecordFile(List<byte[]> records, Ending ending) {
         var in = ByteBuffer.wrap(bytes);
         int at = 0;
         while (at < bytes.length) {
-            int start = at + HEADER;
+            int start = at + HEADER_BYTES;
             if (start > bytes.length) {
                 return new RecordFile(records, Ending.TORN);
             }
             if (in.getInt(at + 5) != checksum(bytes, at + 1, 4) || in.getInt(at + 1) < 0) {
-                return new RecordFile(records, damage(bytes, at, start));
+                return new RecordFile(records, classifyDamage(bytes, at, start));
             }
             int length = in.getInt(at + 1);
-            if (length > bytes.length - start - TRAILER) {
+            if (length > bytes.length - start - TRAILER_BYTES) {
                 return new RecordFile(records, Ending.TORN);
             }
             int end = start + length;
             if (in.getInt(end) != checksum(bytes, start, length)) {
-                return new RecordFile(records, damage(bytes, at, end + TRAILER));
+                return new RecordFile(records, classifyDamage(bytes, at, end + TRAILER_BYTES));
             }
             records.add(Arrays.copyOfRange(bytes, start, end));
-            at = end + TRAILER;
+            at = end + TRAILER_BYTES;
         }
         return new RecordFile(records, Ending.COMPLETE);
     }
 
-    private static Ending damage(byte[] bytes, int from, int to) {
+    private static Ending classifyDamage(byte[] bytes, int from, int to) {
         boolean isTorn = bytes[from] == 0 || bytes[to - 1] == 0;
-        var zeros = new byte[SECTOR];
-        for (int at = Math.ceilDiv(from, SECTOR) * SECTOR; at + SECTOR <= to; at += SECTOR) {
-            isTorn |= Arrays.equals(bytes, at, at + SECTOR, zeros, 0, SECTOR);
+        var zeros = new byte[SECTOR_BYTES];
+        for (int at = Math.ceilDiv(from, SECTOR_BYTES) * SECTOR_BYTES;
+                at + SECTOR_BYTES <= to;
+                at += SECTOR_BYTES) {
+            isTorn |= Arrays.equals(bytes, at, at + SECTOR_BYTES, zeros, 0, SECTOR_BYTES);
         }
         return isTorn ? Ending.TORN : Ending.CORRUPT;
     }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class RocksDatabase {
 
     /// How often RocksDB checks whether a full disk has space again.
-    private static final long RESUME_NANOS = 5_000_000_000L;
+    private static final long RESUME_INTERVAL_NANOS = 5_000_000_000L;
 
     private final String name;
     private final OptionSet options;
@@ -27,14 +27,14 @@ final class RocksDatabase {
     private final boolean isReadOnly;
     private final ColumnFamily defaultFamily;
     private final long defaultHandle;
-    private final AtomicInteger snapshots = new AtomicInteger();
+    private final AtomicInteger snapshotCount = new AtomicInteger();
     private volatile ReadView view;
 
     /// The background error, with which every write fails.
-    private volatile StatusException failure;
+    private volatile StatusException backgroundError;
 
     private long failedAt;
-    private int pauses;
+    private int pauseCount;
     private boolean hasUnloggedWrites;
     private boolean isFlushScheduled;
     private boolean isShuttingDown;
@@ -54,21 +54,23 @@ final class RocksDatabase {
         }
         try {
             view = DatabaseRecovery.recover(storage, options, wanted, isReadOnly);
-            var missing = wanted.keySet().stream().filter(it -> named(it) == null).toList();
-            if (!missing.isEmpty() && (isReadOnly || !options.is("createMissingColumnFamilies"))) {
-                throw StatusException.invalid("Column family not found: " + missing.getFirst());
+            var missing = wanted.keySet().stream().filter(it -> familyNamed(it) == null).toList();
+            if (!missing.isEmpty()
+                    && (isReadOnly || !options.isEnabled("createMissingColumnFamilies"))) {
+                throw StatusException.invalidArgument(
+                        "Column family not found: " + missing.getFirst());
             }
             if (!isReadOnly) {
-                storage.restart(view);
+                storage.flushAndRollFiles(view);
             }
-            missing.forEach(family -> storage.create(family, wanted.get(family), view));
+            missing.forEach(family -> storage.createFamily(family, wanted.get(family), view));
         } catch (RuntimeException e) {
             if (!isReadOnly) {
                 storage.unlock();
             }
             throw e;
         }
-        this.defaultFamily = named(ColumnFamily.DEFAULT);
+        this.defaultFamily = familyNamed(ColumnFamily.DEFAULT_NAME);
         this.defaultHandle = NativeHandles.add(defaultFamily);
     }
 
@@ -85,18 +87,18 @@ final class RocksDatabase {
     }
 
     /// The number of unreleased snapshots.
-    AtomicInteger snapshots() {
-        return snapshots;
+    AtomicInteger snapshotCount() {
+        return snapshotCount;
     }
 
     boolean hasFailed() {
-        return failure != null;
+        return backgroundError != null;
     }
 
     /// @return null if there is none
-    synchronized ColumnFamily named(String family) {
+    synchronized ColumnFamily familyNamed(String family) {
         return families().stream()
-                .filter(it -> it.stored().name().equals(family))
+                .filter(it -> it.storedFiles().name().equals(family))
                 .findFirst()
                 .orElse(null);
     }
@@ -107,7 +109,7 @@ final class RocksDatabase {
 
     /// The column family among a call's arguments, or the default one.
     ColumnFamily family(NativeCall call) {
-        return call.handleOr(ColumnFamily.class, defaultFamily);
+        return call.objectOrDefault(ColumnFamily.class, defaultFamily);
     }
 
     /// The snapshot in read options, or the latest contents.
@@ -117,7 +119,7 @@ final class RocksDatabase {
     }
 
     /// Adds to a ticker, if statistics are enabled.
-    void count(String ticker, long amount) {
+    void addToTicker(String ticker, long amount) {
         if (options.get("statistics") instanceof TickerCounts tickers) {
             tickers.add(ticker, amount);
         }
@@ -125,8 +127,8 @@ final class RocksDatabase {
 
     /// The size of a column family's tables.
     long tableBytes(ColumnFamily family) {
-        return family.stored().tables().stream()
-                .mapToLong(number -> storage.table(number).toFile().length())
+        return family.storedFiles().tableNumbers().stream()
+                .mapToLong(number -> storage.tableFile(number).toFile().length())
                 .sum();
     }
 
@@ -136,47 +138,47 @@ final class RocksDatabase {
 
     /// @return the sequence number of the first change
     synchronized long write(OptionSet write, List<KeyChange> changes) {
-        if (write.is("sync") && write.is("disableWAL")) {
-            throw StatusException.invalid("Sync writes has to enable WAL.");
+        if (write.isEnabled("sync") && write.isEnabled("disableWAL")) {
+            throw StatusException.invalidArgument("Sync writes has to enable WAL.");
         }
         var batch = new BatchContents(view.sequence() + 1, changes);
-        change(() -> {
-            if (write.is("disableWAL")) {
+        runChange(() -> {
+            if (write.isEnabled("disableWAL")) {
                 hasUnloggedWrites = true;
             } else {
-                log(batch, write.is("sync"));
+                appendToLog(batch, write.isEnabled("sync"));
             }
-            apply(batch, write.is("ignoreMissingColumnFamilies"));
+            apply(batch, write.isEnabled("ignoreMissingColumnFamilies"));
         });
         if (options.get("statistics") instanceof TickerCounts tickers) {
             tickers.add("NUMBER_KEYS_WRITTEN", batch.count());
             tickers.add("BYTES_WRITTEN", batch.encode().length);
         }
-        if (!isFlushScheduled && !full().isEmpty()) {
+        if (!isFlushScheduled && !familiesNeedingFlush().isEmpty()) {
             isFlushScheduled = true;
-            inBackground(() -> {
+            runInBackground(() -> {
                 awaitResume();
                 isFlushScheduled = false;
-                flush(options.is("atomicFlush") ? families() : full());
+                flush(options.isEnabled("atomicFlush") ? families() : familiesNeedingFlush());
             });
         }
         return batch.sequence();
     }
 
-    private List<ColumnFamily> full() {
+    private List<ColumnFamily> familiesNeedingFlush() {
         return storage.families().values().stream()
                 .filter(it -> it.unflushedBytes() > it.options().number("writeBufferSize"))
                 .toList();
     }
 
-    private void log(BatchContents batch, boolean sync) {
+    private void appendToLog(BatchContents batch, boolean sync) {
         storage.log().add(batch);
-        if (sync || !options.is("manualWalFlush")) {
+        if (sync || !options.isEnabled("manualWalFlush")) {
             storage.log().flush();
         }
         if (sync) {
             storage.log().sync();
-            count("WAL_FILE_SYNCED", 1);
+            addToTicker("WAL_FILE_SYNCED", 1);
         }
     }
 
@@ -186,9 +188,10 @@ final class RocksDatabase {
         var trees = new HashMap<>(before.trees());
         try {
             for (var change : batch.changes()) {
-                var family = storage.families().get(change.family());
+                var family = storage.families().get(change.familyId());
                 if (family == null && !ignoresMissingFamilies) {
-                    throw StatusException.invalid("Invalid column family specified in write batch");
+                    throw StatusException.invalidArgument(
+                            "Invalid column family specified in write batch");
                 }
                 if (family != null && change.kind() != Kind.LOG_DATA) {
                     var tree = trees.getOrDefault(family.id(), before.tree(family));
@@ -202,25 +205,26 @@ final class RocksDatabase {
 
     /// Runs a change, unless an earlier one has failed. After a full disk, and only then, RocksDB
     /// recovers by itself.
-    private void change(Runnable action) {
+    private void runChange(Runnable action) {
         if (isReadOnly) {
             throw new StatusException(
                     Code.NotSupported, "Not supported operation in read only mode.");
         }
-        if (failure != null
-                && (!failure.isNoSpace() || System.nanoTime() - failedAt < RESUME_NANOS)) {
-            throw failure;
+        if (backgroundError != null
+                && (!backgroundError.isNoSpace()
+                        || System.nanoTime() - failedAt < RESUME_INTERVAL_NANOS)) {
+            throw backgroundError;
         }
         try {
-            if (failure != null) {
-                storage.restart(view);
-                failure = null;
+            if (backgroundError != null) {
+                storage.flushAndRollFiles(view);
+                backgroundError = null;
             }
             action.run();
         } catch (StatusException e) {
-            failure = e;
+            backgroundError = e;
             failedAt = System.nanoTime();
-            if (!options.is("paranoidChecks")) {
+            if (!options.isEnabled("paranoidChecks")) {
                 throw StatusException.unsupported(
                         "errors with paranoidChecks=false", e.getMessage());
             }
@@ -229,7 +233,7 @@ final class RocksDatabase {
     }
 
     /// Runs a flush on a background thread, so that it is not durable when the caller continues.
-    void inBackground(Runnable flush) {
+    void runInBackground(Runnable flush) {
         Thread.ofPlatform().daemon().name("rocksdb:high").start(() -> runUnlessClosed(flush));
     }
 
@@ -244,21 +248,21 @@ final class RocksDatabase {
     }
 
     /// Waits for a running flush, and holds back later ones.
-    synchronized void pause() {
-        pauses++;
+    synchronized void pauseBackgroundWork() {
+        pauseCount++;
     }
 
-    synchronized void resume() {
-        if (pauses == 0) {
-            throw StatusException.invalid("InvalidArgument");
+    synchronized void resumeBackgroundWork() {
+        if (pauseCount == 0) {
+            throw StatusException.invalidArgument("InvalidArgument");
         }
-        pauses--;
+        pauseCount--;
         notifyAll();
     }
 
     private void awaitResume() {
         boolean wasInterrupted = false;
-        while (pauses > 0) {
+        while (pauseCount > 0) {
             try {
                 wait();
             } catch (InterruptedException _) {
@@ -275,10 +279,10 @@ final class RocksDatabase {
         if (isShuttingDown) {
             throw new StatusException(Code.ShutdownInProgress, "Database shutdown");
         }
-        change(() -> {
+        runChange(() -> {
             var dirty = families().stream().filter(families::contains);
             var chosen = dirty.filter(it -> it.unflushedEntries() > 0).toList();
-            if (options.is("atomicFlush") && !chosen.isEmpty()) {
+            if (options.isEnabled("atomicFlush") && !chosen.isEmpty()) {
                 storage.flush(chosen, view, false);
             } else {
                 chosen.forEach(family -> storage.flush(List.of(family), view, false));
@@ -290,10 +294,10 @@ final class RocksDatabase {
     synchronized void compact(ColumnFamily family, byte[] from, byte[] to) {
         awaitResume();
         if (family.hasUnflushed(from, to)) {
-            flush(options.is("atomicFlush") ? families() : List.of(family));
+            flush(options.isEnabled("atomicFlush") ? families() : List.of(family));
         }
-        change(() -> {
-            if (family.unflushedEntries() == 0 && family.stored().tables().size() > 1) {
+        runChange(() -> {
+            if (family.unflushedEntries() == 0 && family.storedFiles().tableNumbers().size() > 1) {
                 storage.flush(List.of(family), view, true);
             }
         });
@@ -301,48 +305,48 @@ final class RocksDatabase {
 
     /// @param flushes whether to write the buffer of `manualWalFlush` first
     synchronized void flushLog(boolean flushes, boolean syncs) {
-        change(() -> {
+        runChange(() -> {
             if (flushes) {
                 storage.log().flush();
             }
             if (syncs) {
                 storage.log().sync();
-                count("WAL_FILE_SYNCED", 1);
+                addToTicker("WAL_FILE_SYNCED", 1);
             }
         });
     }
 
-    synchronized ColumnFamily create(String family, OptionSet familyOptions) {
-        if (named(family) != null) {
-            throw StatusException.invalid("Column family already exists");
+    synchronized ColumnFamily createFamily(String family, OptionSet familyOptions) {
+        if (familyNamed(family) != null) {
+            throw StatusException.invalidArgument("Column family already exists");
         }
-        change(() -> storage.create(family, familyOptions, view));
-        return named(family);
+        runChange(() -> storage.createFamily(family, familyOptions, view));
+        return familyNamed(family);
     }
 
-    synchronized void drop(ColumnFamily family) {
+    synchronized void dropFamily(ColumnFamily family) {
         if (family == defaultFamily) {
-            throw StatusException.invalid("Can't drop default column family");
+            throw StatusException.invalidArgument("Can't drop default column family");
         }
         if (!families().contains(family)) {
-            throw StatusException.invalid("Column family already dropped!\n");
+            throw StatusException.invalidArgument("Column family already dropped!\n");
         }
-        change(() -> storage.drop(family, view));
+        runChange(() -> storage.dropFamily(family, view));
     }
 
     /// Adds the contents of external tables, atomically and durably.
     synchronized void ingest(ColumnFamily family, List<Path> files) {
         if (files.isEmpty()) {
-            throw StatusException.invalid("external_files[0] is empty");
+            throw StatusException.invalidArgument("external_files[0] is empty");
         }
         var changes = new ArrayList<KeyChange>();
-        boolean isNewer = snapshots.get() > 0;
+        boolean isNewer = snapshotCount.get() > 0;
         for (var file : files) {
             var table = DatabaseFiles.readTable(file);
             var first = table.getFirst().key();
             var last = table.getLast().key();
             if (family.hasUnflushed(first, last)) {
-                flush(options.is("atomicFlush") ? families() : List.of(family));
+                flush(options.isEnabled("atomicFlush") ? families() : List.of(family));
                 isNewer = true;
             }
             var tree = view.tree(family);
@@ -351,18 +355,18 @@ final class RocksDatabase {
         }
         var tree = view.tree(family);
         for (var change : changes) {
-            tree = change.applyTo(tree, family.options().merge());
+            tree = change.applyTo(tree, family.options().mergeFunction());
         }
         var trees = new HashMap<>(view.trees());
         trees.put(family.id(), tree);
         var next = new ReadView(view.sequence() + (isNewer ? 1 : 0), trees);
-        change(() -> storage.ingest(family, changes, next));
+        runChange(() -> storage.ingest(family, changes, next));
         view = next;
     }
 
     synchronized void checkpoint(Path target) {
         if (Files.exists(target)) {
-            throw StatusException.invalid("Directory exists");
+            throw StatusException.invalidArgument("Directory exists");
         }
         flush(families());
         storage.checkpoint(target, view);
@@ -370,9 +374,9 @@ final class RocksDatabase {
 
     /// Flushes the writes that are not in the log, and stops background work.
     synchronized void shutDown() {
-        pauses = 0;
+        pauseCount = 0;
         notifyAll();
-        if (hasUnloggedWrites && !options.is("avoidFlushDuringShutdown")) {
+        if (hasUnloggedWrites && !options.isEnabled("avoidFlushDuringShutdown")) {
             runUnlessClosed(() -> flush(families()));
         }
         isShuttingDown = true;

@@ -10,7 +10,7 @@ import java.util.Arrays;
 public final class RocksDbLibrary {
 
     static {
-        Substitute.ROCKSDB.announce();
+        Substitute.ROCKSDB.printBanner();
         new SubstituteStarted(Substitute.ROCKSDB.name()).send();
     }
 
@@ -28,30 +28,31 @@ public final class RocksDbLibrary {
         try {
             return dispatch(call);
         } catch (StatusException e) {
-            throw (Exception) call.create("RocksDBException", e.getMessage(), status(call, e));
+            throw (Exception)
+                    call.newInstance("RocksDBException", e.getMessage(), toStatus(call, e));
         }
     }
 
-    private static Object status(NativeCall call, StatusException failure) {
-        return call.create(
+    private static Object toStatus(NativeCall call, StatusException failure) {
+        return call.newInstance(
                 "Status",
-                call.constant("Status$Code", failure.code().name()),
-                call.constant("Status$SubCode", failure.subCode()),
+                call.enumConstant("Status$Code", failure.code().name()),
+                call.enumConstant("Status$SubCode", failure.subCode()),
                 failure.getMessage());
     }
 
     private static Object dispatch(NativeCall call) {
         if (call.method().equals("disposeInternal")) {
-            if (NativeHandles.remove(call.number(0)) instanceof RocksDatabase database) {
+            if (NativeHandles.remove(call.longArgument(0)) instanceof RocksDatabase database) {
                 database.close();
             }
             return null;
         }
         return switch (call.owner().getSimpleName()) {
             case "RocksDB", "Checkpoint" -> DatabaseCalls.execute(call);
-            case "ColumnFamilyHandle" -> call.self(ColumnFamily.class).execute(call);
-            case "Snapshot" -> call.self(ReadView.class).sequence();
-            case "RocksIterator" -> call.self(TreeCursor.class).execute(call);
+            case "ColumnFamilyHandle" -> call.selfObject(ColumnFamily.class).execute(call);
+            case "Snapshot" -> call.selfObject(ReadView.class).sequence();
+            case "RocksIterator" -> call.selfObject(TreeCursor.class).execute(call);
             case "WriteBatch", "WriteBatchWithIndex", "Handler" -> BatchCalls.execute(call);
             case "AbstractSlice", "Slice", "DirectSlice" -> SliceBytes.execute(call);
             case "SstFileWriter" -> TableWriter.execute(call);

@@ -28,18 +28,18 @@ final class SliceBytes {
                                     call.first(String.class).getBytes(StandardCharsets.UTF_8));
                     case "createNewSlice0" ->
                             ByteBuffer.wrap(call.first(byte[].class).clone())
-                                    .position((int) call.number(1));
+                                    .position((int) call.longArgument(1));
                     case "createNewSlice1" -> ByteBuffer.wrap(call.bytes(0));
                     case "createNewDirectSlice0" ->
                             call.first(ByteBuffer.class)
                                     .duplicate()
                                     .clear()
-                                    .limit((int) call.number(1));
+                                    .limit((int) call.longArgument(1));
                     case "createNewDirectSlice1" -> untilNul(call.buffers().getFirst());
                     default -> null;
                 };
         return created == null
-                ? call.self(SliceBytes.class).run(call)
+                ? call.selfObject(SliceBytes.class).run(call)
                 : NativeHandles.add(new SliceBytes(created));
     }
 
@@ -55,7 +55,7 @@ final class SliceBytes {
         return switch (call.method()) {
             case "size0" -> buffer.remaining();
             case "empty0" -> !buffer.hasRemaining();
-            case "get0" -> buffer.get(buffer.position() + (int) call.number(1));
+            case "get0" -> buffer.get(buffer.position() + (int) call.longArgument(1));
             case "data0" -> call.owner().getSimpleName().equals("Slice") ? bytes() : buffer.slice();
             case "toString0" ->
                     call.first(Boolean.class)
@@ -68,8 +68,8 @@ final class SliceBytes {
             case "startsWith0" -> startsWith(call.handle(1, SliceBytes.class).buffer);
             case "clear0" -> buffer.limit(0);
             case "disposeInternalBuf" -> null;
-            case "removePrefix0" -> buffer.position(buffer.position() + (int) call.number(1));
-            case "setLength0" -> buffer.limit(buffer.position() + (int) call.number(1));
+            case "removePrefix0" -> buffer.position(buffer.position() + (int) call.longArgument(1));
+            case "setLength0" -> buffer.limit(buffer.position() + (int) call.longArgument(1));
             default -> throw call.unsupported();
         };
     }

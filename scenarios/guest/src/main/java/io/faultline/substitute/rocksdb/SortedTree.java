@@ -14,7 +14,12 @@ final class SortedTree {
 
         private Item with(Item newLeft, Item newRight) {
             return new Item(
-                    key, value, priority, newLeft, newRight, 1 + count(newLeft) + count(newRight));
+                    key,
+                    value,
+                    priority,
+                    newLeft,
+                    newRight,
+                    1 + subtreeSize(newLeft) + subtreeSize(newRight));
         }
     }
 
@@ -32,12 +37,12 @@ final class SortedTree {
         this.insertions = insertions;
     }
 
-    private static int count(Item item) {
+    private static int subtreeSize(Item item) {
         return item == null ? 0 : item.size;
     }
 
     int size() {
-        return count(root);
+        return subtreeSize(root);
     }
 
     Comparator<byte[]> order() {
@@ -69,18 +74,18 @@ final class SortedTree {
     }
 
     /// The last item before a key, or the last of all if the key is null; null if there is none.
-    Item before(byte[] key, boolean orEqual) {
-        return before(root, key, orEqual);
+    Item lastBefore(byte[] key, boolean orEqual) {
+        return lastBefore(root, key, orEqual);
     }
 
-    private Item before(Item item, byte[] key, boolean orEqual) {
+    private Item lastBefore(Item item, byte[] key, boolean orEqual) {
         if (item == null) {
             return null;
         }
         if (key != null && !isBelow(item, key, orEqual)) {
-            return before(item.left, key, orEqual);
+            return lastBefore(item.left, key, orEqual);
         }
-        var closer = before(item.right, key, orEqual);
+        var closer = lastBefore(item.right, key, orEqual);
         return closer == null ? item : closer;
     }
 

@@ -33,7 +33,7 @@ final class StatusException extends RuntimeException {
         this.code = code;
     }
 
-    static StatusException invalid(String message) {
+    static StatusException invalidArgument(String message) {
         return new StatusException(Code.InvalidArgument, message);
     }
 
@@ -41,14 +41,15 @@ final class StatusException extends RuntimeException {
         return new StatusException(Code.Corruption, message);
     }
 
-    static StatusException io(String action, Path file, IOException cause) {
+    static StatusException ioError(String action, Path file, IOException cause) {
         var reason = cause instanceof NoSuchFileException ? NO_FILE : cause.getMessage();
         return new StatusException(Code.IOError, "While " + action + ": " + file + ": " + reason);
     }
 
     /// Reports a limitation of the substitute, which makes the run inconclusive.
     static UnsupportedOperationException unsupported(String feature, String detail) {
-        return new UnsupportedOperationException(Substitute.ROCKSDB.refuse(feature, detail));
+        return new UnsupportedOperationException(
+                Substitute.ROCKSDB.reportUnsupported(feature, detail));
     }
 
     Code code() {

@@ -23,9 +23,9 @@ final class TableWriter {
 
     static Object execute(NativeCall call) {
         if (call.method().equals("newSstFileWriter")) {
-            return NativeHandles.add(new TableWriter(call.options().order().comparator()));
+            return NativeHandles.add(new TableWriter(call.options().keyOrder().comparator()));
         }
-        var writer = call.self(TableWriter.class);
+        var writer = call.selfObject(TableWriter.class);
         switch (call.method()) {
             case "open" -> writer.open(Path.of(call.first(String.class)));
             case "finish" -> writer.finish();
@@ -42,7 +42,7 @@ final class TableWriter {
     }
 
     private void open(Path path) {
-        DatabaseFiles.attempt("closing file", path, () -> DatabaseFiles.create(path).close());
+        DatabaseFiles.runIo("closing file", path, () -> DatabaseFiles.create(path).close());
         changes.clear();
         file = path;
         size = 0;
@@ -54,7 +54,7 @@ final class TableWriter {
             throw call.unsupported();
         }
         requireOpen();
-        var slices = call.handles(SliceBytes.class);
+        var slices = call.objectsOfType(SliceBytes.class);
         var change =
                 slices.isEmpty()
                         ? KeyChange.of(kind, call)
@@ -64,7 +64,7 @@ final class TableWriter {
                                 slices.getFirst().bytes(),
                                 kind.hasValue ? slices.getLast().bytes() : null);
         if (!changes.isEmpty() && order.compare(changes.getLast().key(), change.key()) >= 0) {
-            throw StatusException.invalid("Keys must be added in strict ascending order.");
+            throw StatusException.invalidArgument("Keys must be added in strict ascending order.");
         }
         changes.add(change);
         size += change.key().length + (kind.hasValue ? change.value().length : 0);
@@ -73,7 +73,7 @@ final class TableWriter {
     private void finish() {
         requireOpen();
         if (changes.isEmpty()) {
-            throw StatusException.invalid("Cannot create sst file with no entries");
+            throw StatusException.invalidArgument("Cannot create sst file with no entries");
         }
         DatabaseFiles.writeTable(file, changes);
         size = file.toFile().length();
@@ -82,7 +82,7 @@ final class TableWriter {
 
     private void requireOpen() {
         if (file == null) {
-            throw StatusException.invalid("File is not opened");
+            throw StatusException.invalidArgument("File is not opened");
         }
     }
 }

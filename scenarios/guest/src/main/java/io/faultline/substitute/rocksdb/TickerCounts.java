@@ -24,19 +24,19 @@ final class TickerCounts {
     static Object execute(NativeCall call) {
         return call.method().startsWith("newStatistics")
                 ? NativeHandles.add(new TickerCounts())
-                : call.self(TickerCounts.class).run(call);
+                : call.selfObject(TickerCounts.class).run(call);
     }
 
     private Object run(NativeCall call) {
         return switch (call.method()) {
             case "statsLevel" -> level;
-            case "setStatsLevel" -> level = call.number(1);
+            case "setStatsLevel" -> level = call.longArgument(1);
             case "getTickerCount" -> counts.getOrDefault(ticker(call), 0L);
             case "getAndResetTickerCount" -> {
                 var count = counts.remove(ticker(call));
                 yield count == null ? 0 : count;
             }
-            case "getHistogramData" -> call.create("HistogramData", 0, 0, 0, 0, 0, 0, 0, 0, 0);
+            case "getHistogramData" -> call.newInstance("HistogramData", 0, 0, 0, 0, 0, 0, 0, 0, 0);
             case "getHistogramString" -> "Count: 0\n";
             case "toString" ->
                     counts.entrySet().stream()
@@ -51,7 +51,7 @@ final class TickerCounts {
     }
 
     private static String ticker(NativeCall call) {
-        var lookUp = NativeCall.find(call.type("TickerType"), "getTickerType", 1);
+        var lookUp = NativeCall.findMethod(call.type("TickerType"), "getTickerType", 1);
         return ((Enum<?>) NativeCall.invoke(lookUp, null, call.arguments().get(1))).name();
     }
 }

@@ -29,7 +29,7 @@ final class TreeCursor {
         this.lowerBound = bound(options, "iterateLowerBound");
         this.upperBound = bound(options, "iterateUpperBound");
         this.prefixLength =
-                options.is("prefixSameAsStart")
+                options.isEnabled("prefixSameAsStart")
                                 && family.options().get("prefixLength") instanceof Long length
                         ? length.intValue()
                         : 0;
@@ -45,21 +45,21 @@ final class TreeCursor {
         var method = call.method().replace("Direct", "").replace("ByteArray", "");
         return switch (method) {
             case "isValid0" -> current != null;
-            case "key0" -> result(call, valid().key());
-            case "value0" -> result(call, valid().value());
+            case "key0" -> result(call, requireCurrent().key());
+            case "value0" -> result(call, requireCurrent().value());
             case "status0" -> null;
             default -> {
-                current = within(move(method, call));
+                current = nullIfOutOfRange(move(method, call));
                 yield null;
             }
         };
     }
 
     private static Object result(NativeCall call, byte[] bytes) {
-        return call.arguments().size() == 1 ? bytes.clone() : (Object) call.fill(bytes);
+        return call.arguments().size() == 1 ? bytes.clone() : (Object) call.fillOutputBuffer(bytes);
     }
 
-    private Item valid() {
+    private Item requireCurrent() {
         if (current == null) {
             throw new IllegalStateException(
                     "a RocksIterator was used although isValid() is false; with the native library"
@@ -70,10 +70,10 @@ final class TreeCursor {
 
     private Item move(String method, NativeCall call) {
         return switch (method) {
-            case "next0" -> tree.after(valid().key(), false);
-            case "prev0" -> tree.before(valid().key(), false);
-            case "seekToFirst0" -> startingAt(tree.after(lowerBound, true));
-            case "seekToLast0" -> startingAt(tree.before(upperBound, false));
+            case "next0" -> tree.after(requireCurrent().key(), false);
+            case "prev0" -> tree.lastBefore(requireCurrent().key(), false);
+            case "seekToFirst0" -> adoptPrefixOf(tree.after(lowerBound, true));
+            case "seekToLast0" -> adoptPrefixOf(tree.lastBefore(upperBound, false));
             case "seek0" -> {
                 var target = call.bytes(0);
                 prefix = prefixOf(target);
@@ -83,12 +83,12 @@ final class TreeCursor {
                 var target = call.bytes(0);
                 prefix = prefixOf(target);
                 yield isAboveRange(target)
-                        ? tree.before(upperBound, false)
-                        : tree.before(target, true);
+                        ? tree.lastBefore(upperBound, false)
+                        : tree.lastBefore(target, true);
             }
             case "refresh0", "refresh1" -> {
                 tree =
-                        call.handleOr(ReadView.class, database.view(OptionSet.DEFAULTS))
+                        call.objectOrDefault(ReadView.class, database.view(OptionSet.DEFAULTS))
                                 .tree(family);
                 yield null;
             }
@@ -96,7 +96,7 @@ final class TreeCursor {
         };
     }
 
-    private Item startingAt(Item item) {
+    private Item adoptPrefixOf(Item item) {
         prefix = item == null ? null : prefixOf(item.key());
         return item;
     }
@@ -105,7 +105,7 @@ final class TreeCursor {
         return Arrays.copyOf(key, Math.min(prefixLength, key.length));
     }
 
-    private Item within(Item item) {
+    private Item nullIfOutOfRange(Item item) {
         return item == null
                         || isBelowRange(item.key())
                         || isAboveRange(item.key())

@@ -10,7 +10,7 @@ import java.util.Set;
 final class TuningCalls {
 
     /// `PlainTableConfig` is not among them, because its tables cannot be iterated backwards.
-    private static final Set<String> CLASSES =
+    private static final Set<String> STUBBED_CLASSES =
             Set.of(
                     """
                     BackupEngineOptions BlockBasedTableConfig BloomFilter Cache ClockCache
@@ -55,7 +55,7 @@ final class TuningCalls {
                     "deadlockDetectDepth=50 expiration=-1 lockTimeout=-1");
 
     /// The getters that return the arguments of a constructor, in their order; `_` skips one.
-    private static final Map<String, String> ARGUMENTS =
+    private static final Map<String, String> CONSTRUCTOR_ARGUMENT_GETTERS =
             Map.of(
                     "BackupEngineOptions", "backupDir",
                     "ConcurrentTaskLimiterImpl", "name",
@@ -78,9 +78,9 @@ final class TuningCalls {
     }
 
     static Object execute(NativeCall call) {
-        var name = OptionSet.key(call.method());
-        if (!CLASSES.contains(call.owner().getSimpleName())
-                || name.equals("setmaxallowedspaceusage") && call.number(1) != 0) {
+        var name = OptionSet.normalisedKey(call.method());
+        if (!STUBBED_CLASSES.contains(call.owner().getSimpleName())
+                || name.equals("setmaxallowedspaceusage") && call.longArgument(1) != 0) {
             throw call.unsupported();
         }
         if (name.equals("getdefaultenvinternal")) {
@@ -89,14 +89,14 @@ final class TuningCalls {
         if (name.startsWith("new") || name.startsWith("createnew")) {
             return NativeHandles.add(create(call));
         }
-        var values = call.self(Settings.class).values();
+        var values = call.selfObject(Settings.class).values();
         synchronized (values) {
             if (name.startsWith("set") && call.arguments().size() > 1) {
                 values.put(name.substring(3), call.arguments().get(1));
                 return null;
             }
             var value = values.get(name.replaceFirst("^(get|is)", ""));
-            return value == null ? call.zero() : value;
+            return value == null ? call.zeroResult() : value;
         }
     }
 
@@ -104,12 +104,12 @@ final class TuningCalls {
         var owner = call.owner().getSimpleName();
         var values = new HashMap<String, Object>();
         if (DEFAULTS.containsKey(owner)) {
-            values.putAll(OptionDefaults.table(DEFAULTS.get(owner)));
+            values.putAll(OptionDefaults.parseSettings(DEFAULTS.get(owner)));
         }
-        if (ARGUMENTS.containsKey(owner)) {
-            var getters = ARGUMENTS.get(owner).split(" ");
+        if (CONSTRUCTOR_ARGUMENT_GETTERS.containsKey(owner)) {
+            var getters = CONSTRUCTOR_ARGUMENT_GETTERS.get(owner).split(" ");
             for (int i = 0; i < getters.length; i++) {
-                values.put(OptionSet.key(getters[i]), call.arguments().get(i));
+                values.put(OptionSet.normalisedKey(getters[i]), call.arguments().get(i));
             }
         }
         return new Settings(owner, values);

@@ -21,7 +21,7 @@ final class WriteAheadLog {
 
     WriteAheadLog(Path directory, long number) {
         this.number = number;
-        this.file = directory.resolve(DatabaseFiles.numbered(number, ".log"));
+        this.file = directory.resolve(DatabaseFiles.numberedFileName(number, ".log"));
         this.out = DatabaseFiles.create(file);
     }
 
@@ -47,13 +47,13 @@ final class WriteAheadLog {
         if (buffer.size() > 0) {
             var bytes = buffer.toByteArray();
             buffer.reset();
-            DatabaseFiles.attempt("appending to file", file, () -> out.write(bytes));
+            DatabaseFiles.runIo("appending to file", file, () -> out.write(bytes));
         }
     }
 
     /// Persists what was flushed. The first call also persists the directory entry.
     void sync() {
-        DatabaseFiles.attempt("fdatasync", file, () -> out.getFD().sync());
+        DatabaseFiles.runIo("fdatasync", file, () -> out.getFD().sync());
         if (!isDirectorySynced) {
             DatabaseFiles.syncDirectory(file.getParent());
             isDirectorySynced = true;

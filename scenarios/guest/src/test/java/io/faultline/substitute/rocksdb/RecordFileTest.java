@@ -12,22 +12,22 @@ import java.util.Arrays;
 /// A manifest may end in a torn record, but must not be rolled back because of a corrupt one.
 class RecordFileTest {
 
-    private static final byte[] FIRST = {1, 2, 3};
-    private static final int SECOND_AT = RecordFile.frame(FIRST).length;
+    private static final byte[] FIRST_RECORD = {1, 2, 3};
+    private static final int SECOND_RECORD_OFFSET = RecordFile.frame(FIRST_RECORD).length;
 
     private static byte[] file() {
         var payload = new byte[1500];
         Arrays.fill(payload, (byte) 1);
         var second = RecordFile.frame(payload);
-        return ByteBuffer.allocate(SECOND_AT + second.length)
-                .put(RecordFile.frame(FIRST))
+        return ByteBuffer.allocate(SECOND_RECORD_OFFSET + second.length)
+                .put(RecordFile.frame(FIRST_RECORD))
                 .put(second)
                 .array();
     }
 
     private static void assertOnlyFirst(byte[] bytes, Ending ending) {
         var parsed = RecordFile.parse(bytes);
-        assertThat(parsed.records()).containsExactly(FIRST);
+        assertThat(parsed.records()).containsExactly(FIRST_RECORD);
         assertThat(parsed.ending()).isEqualTo(ending);
     }
 
@@ -35,7 +35,7 @@ class RecordFileTest {
     void aTruncatedOrZeroedRecordIsTorn() {
         var whole = file();
         assertThat(RecordFile.parse(whole).records()).hasSize(2);
-        for (int length = SECOND_AT + 1; length < whole.length - 1; length++) {
+        for (int length = SECOND_RECORD_OFFSET + 1; length < whole.length - 1; length++) {
             var cut = Arrays.copyOf(whole, length);
             assertOnlyFirst(cut, Ending.TORN);
             assertOnlyFirst(Arrays.copyOf(cut, whole.length), Ending.TORN);
@@ -48,7 +48,7 @@ class RecordFileTest {
     void aRecordWithAFlippedBitIsCorrupt() {
         for (int offset : new int[] {1, 4, 5, 8, 10, 700, 1510, 1513}) {
             var bytes = file();
-            bytes[SECOND_AT + offset] ^= 1;
+            bytes[SECOND_RECORD_OFFSET + offset] ^= 1;
             assertOnlyFirst(bytes, Ending.CORRUPT);
         }
     }

@@ -15,12 +15,12 @@ public record ConfigEntry(String key, String value, String scope, Place place) {
     }
 
     /// Joins a key to its parent path, which may be empty.
-    static String path(String parent, String key) {
+    static String joinPath(String parent, String key) {
         return parent.isEmpty() ? key : parent + "." + key;
     }
 
     /// The file and line, as in `zoo.cfg:12`.
-    public String where() {
+    public String location() {
         return place.file() + ":" + place.line();
     }
 }

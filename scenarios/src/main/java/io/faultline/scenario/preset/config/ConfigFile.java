@@ -21,17 +21,17 @@ import java.util.regex.PatternSyntaxException;
 public final class ConfigFile {
 
     /// How deeply values may be nested.
-    private static final int DEEPEST = 100;
+    private static final int MAX_NESTING_DEPTH = 100;
 
-    private static final int DEEPEST_INCLUDE = 20;
-    private static final int MOST_INCLUDES = 1000;
+    private static final int MAX_INCLUDE_DEPTH = 20;
+    private static final int MAX_INCLUDES = 1000;
 
     private final Path path;
     private final String text;
     private final List<String> lines;
     private final Consumer<String> notes;
-    private final int depth;
-    private final AtomicInteger includes;
+    private final int includeDepth;
+    private final AtomicInteger includeCount;
 
     /// @param notes receives notes for the user about how the file was read
     public ConfigFile(Path path, String text, Consumer<String> notes) {
@@ -39,13 +39,17 @@ public final class ConfigFile {
     }
 
     private ConfigFile(
-            Path path, String text, Consumer<String> notes, int depth, AtomicInteger includes) {
+            Path path,
+            String text,
+            Consumer<String> notes,
+            int includeDepth,
+            AtomicInteger includeCount) {
         this.path = path;
         this.text = text.replace("\r\n", "\n").replace('\r', '\n');
         this.lines = this.text.lines().toList();
         this.notes = notes;
-        this.depth = depth;
-        this.includes = includes;
+        this.includeDepth = includeDepth;
+        this.includeCount = includeCount;
     }
 
     public String name() {
@@ -69,20 +73,20 @@ public final class ConfigFile {
 
     /// The position of the first non-blank character of a line.
     Place place(int line) {
-        var source = source(line);
+        var source = lineText(line);
         return place(line, source.length() - source.stripLeading().length() + 1);
     }
 
     Place place(int line, int column) {
-        return new Place(name(), Math.max(line, 0), Math.max(column, 1), source(line), "");
+        return new Place(name(), Math.max(line, 0), Math.max(column, 1), lineText(line), "");
     }
 
-    private String source(int line) {
+    private String lineText(int line) {
         return line >= 1 && line <= lines.size() ? lines.get(line - 1) : "";
     }
 
     /// Notes that something the file refers to was not read.
-    void skip(Place place, String what) {
+    void noteSkipped(Place place, String what) {
         notes.accept(
                 "did not read %s, named in %s"
                         .formatted(
@@ -94,8 +98,9 @@ public final class ConfigFile {
 
     /// Refuses values that are nested too deeply to be configuration.
     static void checkDepth(int depth, Place place) {
-        if (depth > DEEPEST) {
-            throw new ConfigException(place, "nested more than " + DEEPEST + " levels deep");
+        if (depth > MAX_NESTING_DEPTH) {
+            throw new ConfigException(
+                    place, "nested more than " + MAX_NESTING_DEPTH + " levels deep");
         }
     }
 
@@ -122,7 +127,7 @@ public final class ConfigFile {
             found.clear();
         }
         if (found.isEmpty()) {
-            skip(named, pattern + " (no file matches)");
+            noteSkipped(named, pattern + " (no file matches)");
         }
         return found.stream().sorted().map(file -> include(file, named)).toList();
     }
@@ -136,11 +141,11 @@ public final class ConfigFile {
     }
 
     private ConfigFile include(Path file, Place named) {
-        if (depth >= DEEPEST_INCLUDE || includes.incrementAndGet() > MOST_INCLUDES) {
+        if (includeDepth >= MAX_INCLUDE_DEPTH || includeCount.incrementAndGet() > MAX_INCLUDES) {
             throw new ConfigException(
                     named,
                     "cannot include %s: includes form a cycle, are more than %s deep, or number more than %s"
-                            .formatted(file.normalize(), DEEPEST_INCLUDE, MOST_INCLUDES));
+                            .formatted(file.normalize(), MAX_INCLUDE_DEPTH, MAX_INCLUDES));
         }
         var problems = new Problems();
         var included =
@@ -152,6 +157,6 @@ public final class ConfigFile {
                                         problems.sorted().getFirst().message()
                                                 + "; put the included file there, or change this"
                                                 + " line"));
-        return new ConfigFile(file, included, notes, depth + 1, includes);
+        return new ConfigFile(file, included, notes, includeDepth + 1, includeCount);
     }
 }

@@ -45,7 +45,7 @@ public enum ConfigFormat {
     }
 
     /// Whether a file's extension determines its format.
-    public static boolean isNamedBy(ConfigFile file) {
+    public static boolean isDeterminedByExtension(ConfigFile file) {
         return byExtension(file.extension()).isPresent();
     }
 

@@ -13,7 +13,7 @@ final class ConfigScanner {
 
     private final ConfigFile file;
     private final String text;
-    private int at;
+    private int position;
     private int line;
     private int lineStart;
 
@@ -29,7 +29,7 @@ final class ConfigScanner {
     }
 
     int peek() {
-        return at < text.length() ? text.charAt(at) : END;
+        return position < text.length() ? text.charAt(position) : END;
     }
 
     boolean isAtEnd() {
@@ -45,28 +45,28 @@ final class ConfigScanner {
     }
 
     boolean isAt(String prefix) {
-        return text.startsWith(prefix, at);
+        return text.startsWith(prefix, position);
     }
 
     /// Whether a character occurs again after the current one.
     boolean occursLater(int c) {
-        return text.indexOf(c, at + 1) >= 0;
+        return text.indexOf(c, position + 1) >= 0;
     }
 
     char next() {
         if (isAtEnd()) {
             throw error("unexpected end of file");
         }
-        char c = text.charAt(at++);
+        char c = text.charAt(position++);
         if (c == '\n') {
             line++;
-            lineStart = at;
+            lineStart = position;
         }
         return c;
     }
 
     /// Consumes a prefix if it is there.
-    boolean take(String prefix) {
+    boolean tryConsume(String prefix) {
         if (!isAt(prefix)) {
             return false;
         }
@@ -75,11 +75,11 @@ final class ConfigScanner {
     }
 
     String takeWhile(IntPredicate test) {
-        int from = at;
+        int from = position;
         while (!isAtEnd() && test.test(peek())) {
             next();
         }
-        return text.substring(from, at);
+        return text.substring(from, position);
     }
 
     void skipBlanks() {
@@ -91,12 +91,12 @@ final class ConfigScanner {
     }
 
     /// Reads the string whose opening quote is here. A backslash escapes the next character.
-    String quoted() {
+    String readQuoted() {
         var start = place();
         char quote = next();
         var value = new StringBuilder();
         while (peek() != quote) {
-            take("\\");
+            tryConsume("\\");
             if (isAtEnd()) {
                 throw new ConfigException(start, "this quote is never closed");
             }
@@ -107,13 +107,13 @@ final class ConfigScanner {
     }
 
     void expect(String token) {
-        if (!take(token)) {
+        if (!tryConsume(token)) {
             throw expected("'" + token + "'");
         }
     }
 
     Place place() {
-        return file.place(line, at - lineStart + 1);
+        return file.place(line, position - lineStart + 1);
     }
 
     ConfigException expected(String what) {

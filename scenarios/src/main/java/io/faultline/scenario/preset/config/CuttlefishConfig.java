@@ -20,20 +20,20 @@ final class CuttlefishConfig {
             var key = in.takeWhile(c -> c != '=' && !Character.isWhitespace(c));
             in.skipBlanks();
             if (key.equals("include") && !in.isAt("=")) {
-                file.includeAll(value(in), place)
+                file.includeAll(readValue(in), place)
                         .forEach(included -> entries.addAll(read(included)));
             } else {
                 in.expect("=");
-                entries.add(new ConfigEntry(key, value(in), place));
+                entries.add(new ConfigEntry(key, readValue(in), place));
             }
         }
         return entries;
     }
 
-    private static String value(ConfigScanner in) {
+    private static String readValue(ConfigScanner in) {
         in.skipBlanks();
         return in.isAt("'") && in.occursLater('\'')
-                ? in.quoted()
+                ? in.readQuoted()
                 : in.takeWhile(c -> c != '#').strip();
     }
 }

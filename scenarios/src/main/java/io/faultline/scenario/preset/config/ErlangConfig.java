@@ -20,7 +20,7 @@ final class ErlangConfig {
         var entries = new ArrayList<ConfigEntry>();
         reader.skipSpace();
         if (!reader.in.isAtEnd()) {
-            add("", reader.term(0), entries);
+            add("", reader.readTerm(0), entries);
             reader.in.expect(".");
             reader.skipSpace();
         }
@@ -36,59 +36,63 @@ final class ErlangConfig {
             case Yaml.Sequence(_, var items) -> items.forEach(item -> add(path, item, entries));
             case Yaml.Mapping(_, var pairs) ->
                     pairs.forEach(pair ->
-                            add(ConfigEntry.path(path, pair.name()), pair.value(), entries));
+                            add(ConfigEntry.joinPath(path, pair.name()), pair.value(), entries));
         }
     }
 
     /// Reads a term and the space after it. A pair that begins with an atom is a mapping; all other
     /// tuples, lists, maps and binaries are sequences.
-    private Yaml term(int depth) {
+    private Yaml readTerm(int depth) {
         var place = in.place();
         ConfigFile.checkDepth(depth, place);
         Yaml term;
-        if (in.take("{")) {
-            var items = terms("}", depth);
+        if (in.tryConsume("{")) {
+            var items = readTerms("}", depth);
             term =
                     items.size() == 2 && items.getFirst() instanceof Scalar key
                             ? new Yaml.Mapping(place, List.of(new Yaml.Entry(key, items.getLast())))
                             : new Yaml.Sequence(place, items);
-        } else if (in.take("[")) {
-            term = new Yaml.Sequence(place, terms("]", depth));
-        } else if (in.take("#{")) {
-            term = new Yaml.Sequence(place, terms("}", depth));
-        } else if (in.take("<<")) {
-            term = new Yaml.Sequence(place, terms(">>", depth));
+        } else if (in.tryConsume("[")) {
+            term = new Yaml.Sequence(place, readTerms("]", depth));
+        } else if (in.tryConsume("#{")) {
+            term = new Yaml.Sequence(place, readTerms("}", depth));
+        } else if (in.tryConsume("<<")) {
+            term = new Yaml.Sequence(place, readTerms(">>", depth));
         } else {
-            term = new Scalar(place, atom(), Yaml.Type.TEXT);
+            term = new Scalar(place, readAtom(), Yaml.Type.TEXT);
         }
         skipSpace();
         return term;
     }
 
-    private List<Yaml> terms(String closing, int depth) {
+    private List<Yaml> readTerms(String closing, int depth) {
         var terms = new ArrayList<Yaml>();
         skipSpace();
-        if (!in.take(closing)) {
+        if (!in.tryConsume(closing)) {
             do {
                 skipSpace();
-                terms.add(term(depth + 1));
-            } while (in.take(",") || in.take("=>") || in.take("|") || in.take("/") || in.take(":"));
+                terms.add(readTerm(depth + 1));
+            } while (in.tryConsume(",")
+                    || in.tryConsume("=>")
+                    || in.tryConsume("|")
+                    || in.tryConsume("/")
+                    || in.tryConsume(":"));
             in.expect(closing);
         }
         return terms;
     }
 
     /// Reads an atom, a number, a character literal, or adjacent string literals.
-    private String atom() {
+    private String readAtom() {
         if (in.isAtAny("\"'")) {
             var text = new StringBuilder();
             do {
-                text.append(in.quoted());
+                text.append(in.readQuoted());
                 skipSpace();
             } while (in.isAt("\""));
             return text.toString();
-        } else if (in.take("$")) {
-            in.take("\\");
+        } else if (in.tryConsume("$")) {
+            in.tryConsume("\\");
             return "$" + in.next();
         }
         var word = in.takeWhile(c -> Character.isLetterOrDigit(c) || "_@#.+-".indexOf(c) >= 0);

@@ -24,61 +24,63 @@ final class HclConfig {
         var reader = new HclConfig(file);
         for (reader.skipSeparators(); !reader.in.isAtEnd(); reader.skipSeparators()) {
             if (reader.in.isAt("{")) {
-                reader.value("");
+                reader.readValue("");
             } else {
-                reader.item("");
+                reader.readItem("");
             }
         }
         return reader.entries;
     }
 
-    private void item(String parent) {
+    private void readItem(String parent) {
         var place = in.place();
         var names = new ArrayList<String>();
         if (in.isAtAny("*+/%")) {
             throw new ConfigException(place, "expressions are not evaluated; write the result");
         }
         do {
-            names.add(in.isAtAny("\"'") ? in.quoted() : word("=:", "a name"));
-            if (in.take("[")) { // an index, as in cfg.members[0].priority
+            names.add(in.isAtAny("\"'") ? in.readQuoted() : readWord("=:", "a name"));
+            if (in.tryConsume("[")) { // an index, as in cfg.members[0].priority
                 in.takeWhile(c -> c != ']' && c != '\n');
                 in.expect("]");
             }
             skipSpace();
         } while (!in.isAtLineEnd() && !in.isAtAny("=:{}(,;"));
-        var path = ConfigEntry.path(parent, String.join(".", names));
-        if (in.take("=") || in.take(":") || in.isAt("{")) {
+        var path = ConfigEntry.joinPath(parent, String.join(".", names));
+        if (in.tryConsume("=") || in.tryConsume(":") || in.isAt("{")) {
             skipSpace();
-            value(path);
-        } else if (in.take("(")) {
-            values(path, ")");
+            readValue(path);
+        } else if (in.tryConsume("(")) {
+            readValues(path, ")");
         } else if (names.size() == 2) {
             entries.add(
                     new ConfigEntry(
-                            ConfigEntry.path(parent, names.getFirst()), names.getLast(), place));
+                            ConfigEntry.joinPath(parent, names.getFirst()),
+                            names.getLast(),
+                            place));
         } else {
             throw new ConfigException(place, "expected 'name = value' or a block");
         }
     }
 
-    private void value(String path) {
+    private void readValue(String path) {
         var place = in.place();
         ConfigFile.checkDepth(++depth, place);
-        if (in.take("{")) {
+        if (in.tryConsume("{")) {
             for (skipSeparators(); !closes("}"); skipSeparators()) {
-                item(path);
+                readItem(path);
             }
-        } else if (in.take("[")) {
-            values(path, "]");
-        } else if (in.take("<<")) {
-            entries.add(new ConfigEntry(path, heredoc(), place));
+        } else if (in.tryConsume("[")) {
+            readValues(path, "]");
+        } else if (in.tryConsume("<<")) {
+            entries.add(new ConfigEntry(path, readHeredoc(), place));
         } else if (in.isAtAny("\"'")) {
-            entries.add(new ConfigEntry(path, in.quoted(), place));
+            entries.add(new ConfigEntry(path, in.readQuoted(), place));
         } else {
-            var word = word("", "a value");
-            boolean isCall = in.take("(");
+            var word = readWord("", "a value");
+            boolean isCall = in.tryConsume("(");
             if (isCall) {
-                values(path, ")");
+                readValues(path, ")");
             }
             if (!isCall || !NUMBER_TYPES.contains(word)) {
                 entries.add(new ConfigEntry(path, isCall ? word + "(...)" : word, place));
@@ -87,9 +89,9 @@ final class HclConfig {
         depth--;
     }
 
-    private void values(String path, String closing) {
+    private void readValues(String path, String closing) {
         for (skipSeparators(); !closes(closing); skipSeparators()) {
-            value(path);
+            readValue(path);
         }
     }
 
@@ -97,14 +99,14 @@ final class HclConfig {
         if (in.isAtEnd()) {
             throw in.expected("'" + closing + "'");
         }
-        return in.take(closing);
+        return in.tryConsume(closing);
     }
 
-    private String heredoc() {
-        in.take("-");
+    private String readHeredoc() {
+        in.tryConsume("-");
         var marker = in.restOfLine().strip();
         var text = new StringBuilder();
-        while (in.take("\n")) {
+        while (in.tryConsume("\n")) {
             var line = in.restOfLine();
             if (line.strip().equals(marker)) {
                 return text.toString();
@@ -114,7 +116,7 @@ final class HclConfig {
         throw in.expected("'" + marker + "'");
     }
 
-    private String word(String alsoEndsAt, String what) {
+    private String readWord(String alsoEndsAt, String what) {
         var word =
                 in.takeWhile(c ->
                         !Character.isWhitespace(c)
@@ -131,12 +133,12 @@ final class HclConfig {
     private void skipSeparators() {
         do {
             skipSpace();
-        } while (in.take("\n") || in.take(",") || in.take(";"));
+        } while (in.tryConsume("\n") || in.tryConsume(",") || in.tryConsume(";"));
     }
 
     /// Skips blanks and comments, up to the end of the line.
     private void skipSpace() {
-        for (in.skipBlanks(); in.take("/*"); in.skipBlanks()) {
+        for (in.skipBlanks(); in.tryConsume("/*"); in.skipBlanks()) {
             in.takeWhile(_ -> !in.isAt("*/"));
             in.expect("*/");
         }

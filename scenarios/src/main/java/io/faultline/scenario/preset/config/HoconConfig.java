@@ -78,7 +78,7 @@ final class HoconConfig {
         try {
             if (value instanceof ConfigObject object) {
                 for (var key : new TreeSet<>(object.keySet())) {
-                    add(ConfigEntry.path(path, key), object.get(key));
+                    add(ConfigEntry.joinPath(path, key), object.get(key));
                 }
                 return;
             }
@@ -126,7 +126,7 @@ final class HoconConfig {
                                 + name
                                 + "' must be in the same directory as this file");
             } else if (found.isEmpty()) {
-                file.skip(place, name + " (no such file)");
+                file.noteSkipped(place, name + " (no such file)");
             }
             return found.stream()
                     .map(it -> parse(file.include(it, place)))

@@ -15,31 +15,31 @@ final class IniConfig {
         while (!in.isAtEnd()) {
             in.skipBlanks();
             var place = in.place();
-            if (in.take("[")) {
-                section = text(in, "]");
+            if (in.tryConsume("[")) {
+                section = readText(in, "]");
                 in.expect("]");
             } else if (!in.isAtLineEnd() && !in.isAtAny("#;")) {
-                var key = String.join("_", text(in, "=").split("\\s+"));
+                var key = String.join("_", readText(in, "=").split("\\s+"));
                 in.expect("=");
                 in.skipBlanks();
-                var value = in.isAtAny("\"'") ? in.quoted() : text(in, "");
-                entries.add(new ConfigEntry(ConfigEntry.path(section, key), value, place));
+                var value = in.isAtAny("\"'") ? in.readQuoted() : readText(in, "");
+                entries.add(new ConfigEntry(ConfigEntry.joinPath(section, key), value, place));
             }
             in.skipBlanks();
             if (!in.isAtLineEnd() && !in.isAtAny("#;")) {
                 throw in.expected("the end of the line");
             }
             in.restOfLine();
-            in.take("\n");
+            in.tryConsume("\n");
         }
         return entries;
     }
 
-    private static String text(ConfigScanner in, String endsAt) {
+    private static String readText(ConfigScanner in, String endsAt) {
         var text = new StringBuilder();
         while (!in.isAtLineEnd() && !in.isAtAny("#;") && !in.isAtAny(endsAt)) {
-            if (!in.take("\\\n")) {
-                in.take("\\");
+            if (!in.tryConsume("\\\n")) {
+                in.tryConsume("\\");
                 text.append(in.next());
             }
         }

@@ -32,7 +32,8 @@ final class JsonConfig {
         var entries = new ArrayList<ConfigEntry>();
         try (var parser = FACTORY.createParser(ObjectReadContext.empty(), file.text())) {
             for (int count = 0; parser.nextToken() != null; count++) {
-                entries.addAll(TreeConfig.entries(file, tree(file, parser), String.valueOf(count)));
+                entries.addAll(
+                        TreeConfig.entries(file, readTree(file, parser), String.valueOf(count)));
             }
         } catch (JacksonException e) {
             var reason = e.getOriginalMessage();
@@ -45,7 +46,7 @@ final class JsonConfig {
         return entries;
     }
 
-    private static Yaml tree(ConfigFile file, JsonParser parser) {
+    private static Yaml readTree(ConfigFile file, JsonParser parser) {
         var place = place(file, parser.currentTokenLocation());
         switch (parser.currentToken()) {
             case START_OBJECT -> {
@@ -53,14 +54,14 @@ final class JsonConfig {
                 while (parser.nextToken() != JsonToken.END_OBJECT) {
                     var key = new Yaml.Scalar(place, parser.currentName(), Yaml.Type.TEXT);
                     parser.nextToken();
-                    entries.add(new Yaml.Entry(key, tree(file, parser)));
+                    entries.add(new Yaml.Entry(key, readTree(file, parser)));
                 }
                 return new Yaml.Mapping(place, entries);
             }
             case START_ARRAY -> {
                 var items = new ArrayList<Yaml>();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    items.add(tree(file, parser));
+                    items.add(readTree(file, parser));
                 }
                 return new Yaml.Sequence(place, items);
             }

@@ -8,14 +8,14 @@ import java.util.Locale;
 /// followed by optionally quoted arguments. `sentinel OPTION MASTER ... VALUE` becomes the key
 /// `sentinel.OPTION`, with the master as its scope.
 final class RedisConfig {
-    private static final int SENTINEL_WORDS = 4;
+    private static final int MIN_PER_MASTER_WORDS = 4;
 
     private RedisConfig() {}
 
     static List<ConfigEntry> read(ConfigFile file) {
         var entries = new ArrayList<ConfigEntry>();
         for (int line = 1; line <= file.lines().size(); line++) {
-            var words = words(new ConfigScanner(file, file.lines().get(line - 1), line));
+            var words = readWords(new ConfigScanner(file, file.lines().get(line - 1), line));
             if (words.isEmpty()) {
                 continue;
             }
@@ -26,7 +26,7 @@ final class RedisConfig {
                 file.includeAll(value, place).forEach(included -> entries.addAll(read(included)));
             } else if (name.equals("sentinel") && words.size() > 1) {
                 var option = name + "." + words.get(1).toLowerCase(Locale.ROOT);
-                boolean isOfMaster = words.size() >= SENTINEL_WORDS;
+                boolean isOfMaster = words.size() >= MIN_PER_MASTER_WORDS;
                 entries.add(
                         new ConfigEntry(
                                 option,
@@ -40,12 +40,12 @@ final class RedisConfig {
         return entries;
     }
 
-    private static List<String> words(ConfigScanner in) {
+    private static List<String> readWords(ConfigScanner in) {
         var words = new ArrayList<String>();
         for (in.skipBlanks(); !in.isAtEnd() && !in.isAt("#"); in.skipBlanks()) {
             words.add(
                     in.isAtAny("\"'")
-                            ? in.quoted()
+                            ? in.readQuoted()
                             : in.takeWhile(c -> !Character.isWhitespace(c)));
         }
         return words;

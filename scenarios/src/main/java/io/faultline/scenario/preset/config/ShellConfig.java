@@ -12,7 +12,7 @@ import java.util.List;
 /// Recognises `NAME=value`, `-Dname=value`, `--name=value`, `--name value` and Erlang's `-kernel
 /// name value`, also inside another value, as in `JVM_OPTS="-Xmx4g -Dname=value"`.
 final class ShellConfig {
-    private static final int DEEPEST = 4;
+    private static final int MAX_NESTING_DEPTH = 4;
     private static final String SEPARATORS = ";&|()";
 
     /// A word without its quotes.
@@ -30,27 +30,27 @@ final class ShellConfig {
     }
 
     static List<ConfigEntry> read(ConfigFile file) {
-        var words = words(new ConfigScanner(file));
+        var words = readWords(new ConfigScanner(file));
         for (int i = 0; i < words.size(); i++) {
             var word = words.get(i);
             boolean isFirst = i == 0 || words.get(i - 1).place().line() < word.place().line();
             if (isFirst && List.of("source", ".").contains(word.text())) {
-                file.skip(word.place(), text(words, i + 1));
+                file.noteSkipped(word.place(), text(words, i + 1));
             } else if (word.text().startsWith("EnvironmentFile=")) {
-                file.skip(word.place(), word.text().substring(word.text().indexOf('=') + 1));
+                file.noteSkipped(word.place(), word.text().substring(word.text().indexOf('=') + 1));
             }
         }
-        return inArguments(file, "", "", words);
+        return extractFromArguments(file, "", "", words);
     }
 
     /// Extracts the settings from an entry whose value is a command line.
-    static List<ConfigEntry> inValue(ConfigFile file, ConfigEntry entry) {
-        var words = words(new ConfigScanner(file, entry.value(), entry.place().line()));
-        return inArguments(file, entry.key(), entry.scope(), words);
+    static List<ConfigEntry> extractFromValue(ConfigFile file, ConfigEntry entry) {
+        var words = readWords(new ConfigScanner(file, entry.value(), entry.place().line()));
+        return extractFromArguments(file, entry.key(), entry.scope(), words);
     }
 
     /// The settings in a list of arguments or variables.
-    static List<ConfigEntry> inArguments(
+    static List<ConfigEntry> extractFromArguments(
             ConfigFile file, String parent, String scope, List<Word> words) {
         var reader = new ShellConfig(file, parent, scope);
         reader.scan(words, 0);
@@ -79,8 +79,8 @@ final class ShellConfig {
     }
 
     private void rescan(String text, Word word, int depth) {
-        if (depth < DEEPEST) {
-            var words = words(new ConfigScanner(file, text, word.place().line()));
+        if (depth < MAX_NESTING_DEPTH) {
+            var words = readWords(new ConfigScanner(file, text, word.place().line()));
             scan(words, depth + 1);
         }
     }
@@ -92,7 +92,7 @@ final class ShellConfig {
                         : name.startsWith("-") ? 1 : 0;
         entries.add(
                 new ConfigEntry(
-                        ConfigEntry.path(parent, name.substring(prefix)),
+                        ConfigEntry.joinPath(parent, name.substring(prefix)),
                         value,
                         scope,
                         file.place(word.place().line())));
@@ -108,7 +108,7 @@ final class ShellConfig {
                         .allMatch(c -> Character.isLetterOrDigit(c) || "_-.".indexOf(c) >= 0);
     }
 
-    private static List<Word> words(ConfigScanner in) {
+    private static List<Word> readWords(ConfigScanner in) {
         var words = new ArrayList<Word>();
         boolean isLineStart = true;
         while (!in.isAtEnd()) {
@@ -117,9 +117,9 @@ final class ShellConfig {
             } else if (Character.isWhitespace(in.peek()) || in.isAtAny(SEPARATORS)) {
                 char skipped = in.next();
                 isLineStart = skipped == '\n' || isLineStart && Character.isWhitespace(skipped);
-            } else if (!in.take("\\\n")) {
+            } else if (!in.tryConsume("\\\n")) {
                 var place = in.place();
-                words.add(new Word(word(in), place));
+                words.add(new Word(readWord(in), place));
                 isLineStart = false;
             }
         }
@@ -128,12 +128,12 @@ final class ShellConfig {
 
     /// A quote that is never closed counts as a character, as it does in Docker's environment
     /// files.
-    private static String word(ConfigScanner in) {
+    private static String readWord(ConfigScanner in) {
         var word = new StringBuilder();
         while (!in.isAtEnd() && !Character.isWhitespace(in.peek()) && !in.isAtAny(SEPARATORS)) {
             if (in.isAtAny("\"'") && in.occursLater(in.peek())) {
                 appendQuoted(in, word);
-            } else if (!in.take("\\\n")) {
+            } else if (!in.tryConsume("\\\n")) {
                 char c = in.next();
                 word.append(c == '\\' && !in.isAtEnd() ? in.next() : c);
             }
@@ -148,6 +148,6 @@ final class ShellConfig {
             char c = in.next();
             word.append(c == '\\' && quote == '"' && in.isAtAny("\"\\\n") ? in.next() : c);
         }
-        in.take(String.valueOf(quote));
+        in.tryConsume(String.valueOf(quote));
     }
 }

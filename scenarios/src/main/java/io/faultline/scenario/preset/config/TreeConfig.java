@@ -31,7 +31,7 @@ final class TreeConfig {
             case Scalar(var place, var text, var type) -> {
                 entries.add(
                         new ConfigEntry(path, type == Yaml.Type.NULL ? "" : text, scope, place));
-                entries.addAll(ShellConfig.inValue(file, entries.getLast()));
+                entries.addAll(ShellConfig.extractFromValue(file, entries.getLast()));
             }
             case Mapping(_, var children) ->
                     children.forEach(child ->
@@ -39,7 +39,7 @@ final class TreeConfig {
                             add(
                                     child.name().startsWith("$number")
                                             ? path
-                                            : ConfigEntry.path(path, child.name()),
+                                            : ConfigEntry.joinPath(path, child.name()),
                                     scope,
                                     child.value()));
             case Sequence(_, var items) -> addItems(path, scope, items);
@@ -56,7 +56,7 @@ final class TreeConfig {
                 addItem(path, scope + "/" + i, items.get(i));
             }
         }
-        entries.addAll(ShellConfig.inArguments(file, path, scope, words));
+        entries.addAll(ShellConfig.extractFromArguments(file, path, scope, words));
     }
 
     /// An item with a `name` and a `value` is one setting. An item with a `key`, such as a
@@ -65,12 +65,12 @@ final class TreeConfig {
         var name = text(item, "name");
         var value = item instanceof Mapping mapping ? mapping.get("value") : Optional.<Yaml>empty();
         if (name.isPresent() && value.isPresent()) {
-            add(ConfigEntry.path(path, name.get()), scope, value.get());
+            add(ConfigEntry.joinPath(path, name.get()), scope, value.get());
         } else {
             add(
                     text(item, "key")
                             .or(() -> name)
-                            .map(key -> ConfigEntry.path(path, key))
+                            .map(key -> ConfigEntry.joinPath(path, key))
                             .orElse(path),
                     scope,
                     item);

@@ -34,7 +34,7 @@ final class XmlConfig extends DefaultHandler {
     private final List<ConfigEntry> entries;
 
     /// The names that Hadoop does not let later properties override.
-    private final Set<String> finals;
+    private final Set<String> finalProperties;
 
     private final Map<String, String> fields = new HashMap<>();
     private final StringBuilder text = new StringBuilder();
@@ -44,15 +44,15 @@ final class XmlConfig extends DefaultHandler {
     private boolean isWrapped;
 
     /// The depth of the element whose content is ignored; 0 if there is none.
-    private int skipped;
+    private int skippedElementDepth;
 
     /// A pending XInclude of a missing file; cleared if the element has a fallback.
     private Runnable missingInclude;
 
-    private XmlConfig(ConfigFile file, List<ConfigEntry> entries, Set<String> finals) {
+    private XmlConfig(ConfigFile file, List<ConfigEntry> entries, Set<String> finalProperties) {
         this.file = file;
         this.entries = entries;
-        this.finals = finals;
+        this.finalProperties = finalProperties;
     }
 
     static List<ConfigEntry> read(ConfigFile file) {
@@ -117,7 +117,7 @@ final class XmlConfig extends DefaultHandler {
     public void startElement(String uri, String local, String name, Attributes attributes) {
         depth++;
         text.setLength(0);
-        if (skipped > 0) {
+        if (skippedElementDepth > 0) {
             return;
         }
         var place = file.place(locator.getLineNumber());
@@ -148,14 +148,14 @@ final class XmlConfig extends DefaultHandler {
         }
         if (file.canInclude(fileName(href), place)) {
             include(href, place);
-            skipped = depth;
+            skippedElementDepth = depth;
         } else {
             missingInclude = () -> include(href, place);
         }
     }
 
     private void include(String resource, Place place) {
-        new XmlConfig(file.include(fileName(resource), place), entries, finals).parse();
+        new XmlConfig(file.include(fileName(resource), place), entries, finalProperties).parse();
     }
 
     @Override
@@ -170,8 +170,8 @@ final class XmlConfig extends DefaultHandler {
     @Override
     public void endElement(String uri, String local, String name) {
         var element = unprefixed(name);
-        if (skipped > 0) {
-            skipped = skipped == depth ? 0 : skipped;
+        if (skippedElementDepth > 0) {
+            skippedElementDepth = skippedElementDepth == depth ? 0 : skippedElementDepth;
         } else if (FIELDS.contains(element)) {
             fields.put(element, text.toString().strip());
         } else if (element.equals(PROPERTY)) {
@@ -185,11 +185,11 @@ final class XmlConfig extends DefaultHandler {
 
     private void addProperty() {
         var name = fields.get("name");
-        if (name != null && !finals.contains(name)) {
+        if (name != null && !finalProperties.contains(name)) {
             entries.add(
                     new ConfigEntry(name, fields.getOrDefault(VALUE, text.toString()), valuePlace));
             if ("true".equals(fields.get("final"))) {
-                finals.add(name);
+                finalProperties.add(name);
             }
         }
         fields.clear();

@@ -23,17 +23,17 @@ import java.util.Optional;
 /// Parses the YAML configuration files of real systems into flat entries. More lenient than the
 /// scenario parser: accepts multiple documents, merge keys, tags and duplicate keys.
 final class YamlConfig {
-    private static final int MOST_VALUES = 1_000_000;
+    private static final int MAX_VALUES = 1_000_000;
 
     private final ConfigFile file;
-    private int values;
+    private int valueCount;
 
     private YamlConfig(ConfigFile file) {
         this.file = file;
     }
 
     static List<ConfigEntry> read(ConfigFile file) {
-        var entries = new ArrayList<>(new YamlConfig(file).documents());
+        var entries = new ArrayList<>(new YamlConfig(file).readDocuments());
         for (var entry : List.copyOf(entries)) {
             if (entry.key().equals("hazelcast.import")) {
                 entries.addAll(
@@ -43,12 +43,12 @@ final class YamlConfig {
         return entries;
     }
 
-    private List<ConfigEntry> documents() {
+    private List<ConfigEntry> readDocuments() {
         var settings =
                 LoadSettings.builder()
                         .setSchema(new CoreSchema())
                         .setAllowDuplicateKeys(true)
-                        .setMaxAliasesForCollections(MOST_VALUES)
+                        .setMaxAliasesForCollections(MAX_VALUES)
                         .setCodePointLimit(Integer.MAX_VALUE)
                         .build();
         var entries = new ArrayList<ConfigEntry>();
@@ -77,7 +77,7 @@ final class YamlConfig {
     private Yaml tree(Node node, int depth) {
         var place = place(node.getStartMark(), 0);
         ConfigFile.checkDepth(depth, place);
-        if (++values > MOST_VALUES) {
+        if (++valueCount > MAX_VALUES) {
             throw new ConfigException(
                     file.place(0), "too large: over a million values with aliases expanded");
         }

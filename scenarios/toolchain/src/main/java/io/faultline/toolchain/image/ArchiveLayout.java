@@ -16,7 +16,7 @@ import java.util.Map;
 /// A saved image in a tar archive. Its files are read in place, and never extracted.
 final class ArchiveLayout extends ImageLayout {
 
-    private static final String NAME = "the archive";
+    private static final String DISPLAY_NAME = "the archive";
     private static final int MAX_FILES = 10_000;
 
     private record Extent(long start, long size) {}
@@ -33,7 +33,7 @@ final class ArchiveLayout extends ImageLayout {
         var tar =
                 new TarReader(
                         new BufferedInputStream(Channels.newInputStream(archive.position(0))),
-                        NAME,
+                        DISPLAY_NAME,
                         limits,
                         0);
         for (var next = tar.next(); next.isPresent(); next = tar.next()) {
@@ -58,7 +58,7 @@ final class ArchiveLayout extends ImageLayout {
     /// Writes a possibly compressed archive to a file, uncompressed.
     static void decompress(InputStream packed, FileChannel target, ImageLimits limits)
             throws IOException {
-        try (var in = Compression.decompress(packed, NAME)) {
+        try (var in = Compression.decompress(packed, DISPLAY_NAME)) {
             var out = Channels.newOutputStream(target);
             // Parsing the copy on its way refuses an oversized file by its header.
             var copied =
@@ -74,7 +74,7 @@ final class ArchiveLayout extends ImageLayout {
                             return count;
                         }
                     };
-            var tar = new TarReader(copied, NAME, limits, 0);
+            var tar = new TarReader(copied, DISPLAY_NAME, limits, 0);
             while (tar.next().isPresent()) {
                 tar.copyTo(OutputStream.nullOutputStream());
             }
@@ -82,7 +82,7 @@ final class ArchiveLayout extends ImageLayout {
     }
 
     private static String normalised(String name) {
-        return String.join("/", TarReader.parts(name, NAME));
+        return String.join("/", TarReader.pathComponents(name, DISPLAY_NAME));
     }
 
     private Extent extent(String name) {

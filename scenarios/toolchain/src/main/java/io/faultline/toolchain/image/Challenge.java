@@ -14,7 +14,7 @@ record Challenge(String scheme, Map<String, String> parameters) {
 
     static List<Challenge> parse(String header) {
         var challenges = new ArrayList<Challenge>();
-        for (var element : elements(header)) {
+        for (var element : splitElements(header)) {
             int equals = element.indexOf('=');
             var words =
                     (equals < 0 ? element : element.substring(0, equals))
@@ -35,7 +35,7 @@ record Challenge(String scheme, Map<String, String> parameters) {
     }
 
     /// Splits at the commas outside quotes, and removes the quoting.
-    private static List<String> elements(String header) {
+    private static List<String> splitElements(String header) {
         var elements = new ArrayList<>(List.of(new StringBuilder()));
         boolean isQuoted = false;
         boolean isEscaped = false;

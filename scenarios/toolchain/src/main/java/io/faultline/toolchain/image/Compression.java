@@ -16,7 +16,7 @@ enum Compression {
     GZIP,
     ZSTD;
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
     private static final int GZIP_MAGIC = 0x1f8b08;
     private static final int ZSTD_MAGIC = 0x28b52ffd;
     private static final int ZSTD_SKIPPABLE_MAGIC = 0x502a4d18;
@@ -42,15 +42,17 @@ enum Compression {
     ///
     /// @param name what messages call the stream
     static InputStream decompress(InputStream packed, String name) {
-        var in = new BufferedInputStream(packed, BUFFER);
+        var in = new BufferedInputStream(packed, BUFFER_SIZE);
         try {
             return new DamageReporter(
                     switch (of(in)) {
                         case NONE -> in;
                         case GZIP ->
-                                new BufferedInputStream(new GZIPInputStream(in, BUFFER), BUFFER);
+                                new BufferedInputStream(
+                                        new GZIPInputStream(in, BUFFER_SIZE), BUFFER_SIZE);
                         case ZSTD ->
-                                new BufferedInputStream(new ZstdInputStreamNoFinalizer(in), BUFFER);
+                                new BufferedInputStream(
+                                        new ZstdInputStreamNoFinalizer(in), BUFFER_SIZE);
                     },
                     name);
         } catch (IOException e) {

@@ -24,12 +24,12 @@ record Descriptor(Digest digest, long size, Platform platform, String tag) {
     /// Returns the content, if it is the one described.
     byte[] verified(byte[] content) {
         if (content.length != size || !digest.matches(content)) {
-            throw mismatch();
+            throw mismatchError();
         }
         return content;
     }
 
-    ImageException mismatch() {
+    ImageException mismatchError() {
         return ImageException.damaged("the blob %s does not match its digest and size", digest);
     }
 }

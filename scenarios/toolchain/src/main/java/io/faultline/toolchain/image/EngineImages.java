@@ -25,7 +25,7 @@ record EngineImages(
     /// Empty if no running engine has the image.
     Optional<Image> find(String name) throws IOException {
         for (var engine :
-                ENGINES.stream().flatMap(it -> environment.command(it).stream()).toList()) {
+                ENGINES.stream().flatMap(it -> environment.findCommand(it).stream()).toList()) {
             var id = inspect(engine, name);
             if (id.isPresent()) {
                 // With containerd's image store, the ID is the digest of an index.
@@ -61,14 +61,14 @@ record EngineImages(
         progress.accept("copying the image %s from %s".formatted(name, engine.getFileName()));
         try (var copy = cache.temporaryFile();
                 var tool = ToolProcess.start(environment, engine, "", "image", "save", id.text())) {
-            copy.transferFrom(Channels.newChannel(tool.output()), 0, limits.bytes() + 1);
+            copy.transferFrom(Channels.newChannel(tool.output()), 0, limits.maxBytes() + 1);
             limits.checkBytes(copy.size(), "the size of the saved image");
             var result = tool.finish(TIMEOUT);
             if (!result.succeeded()) {
                 throw ImageException.of(
                         "'%s image save' has failed (%s); check that this command works for the"
                                 + " image",
-                        engine.getFileName(), result.errors());
+                        engine.getFileName(), result.firstErrorLine());
             }
             return cache.add(
                     new ArchiveLayout(copy, limits).image(limits), limits, false, progress);

@@ -28,14 +28,15 @@ public record HealthCheck(
         return Optional.of(
                 new HealthCheck(
                         test,
-                        positive(json, "Interval").map(Duration::ofNanos),
-                        positive(json, "Timeout").map(Duration::ofNanos),
-                        positive(json, "StartPeriod").map(Duration::ofNanos),
-                        positive(json, "StartInterval").map(Duration::ofNanos),
-                        positive(json, "Retries").map(it -> Math.clamp(it, 1, Integer.MAX_VALUE))));
+                        positiveNumber(json, "Interval").map(Duration::ofNanos),
+                        positiveNumber(json, "Timeout").map(Duration::ofNanos),
+                        positiveNumber(json, "StartPeriod").map(Duration::ofNanos),
+                        positiveNumber(json, "StartInterval").map(Duration::ofNanos),
+                        positiveNumber(json, "Retries")
+                                .map(it -> Math.clamp(it, 1, Integer.MAX_VALUE))));
     }
 
-    private static Optional<Long> positive(JsonValue json, String name) {
+    private static Optional<Long> positiveNumber(JsonValue json, String name) {
         return json.get(name).number().filter(it -> it > 0);
     }
 }

@@ -23,8 +23,9 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
     private static final int CONNECT_TIMEOUT_MILLIS = 15_000;
     private static final int READ_TIMEOUT_MILLIS = 60_000;
     private static final int MAX_REDIRECTS = 10;
-    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final String DISABLED_PROXY_LOGINS = "jdk.http.auth.tunneling.disabledSchemes";
+    private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
+    private static final String DISABLED_SCHEMES_PROPERTY =
+            "jdk.http.auth.tunneling.disabledSchemes";
 
     /// @param uri the one that has answered, after redirects
     record Response(URI uri, int status, HttpURLConnection connection) implements AutoCloseable {
@@ -63,11 +64,11 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
                 authorization.ifPresent(it -> connection.setRequestProperty("Authorization", it));
             }
             var response = response(current, connection);
-            if (!REDIRECTS.contains(response.status())) {
+            if (!REDIRECT_STATUSES.contains(response.status())) {
                 return response;
             }
             try (response) {
-                current = follow(current, response.header("Location").orElse(""));
+                current = resolveLocation(current, response.header("Location").orElse(""));
             }
         }
         throw ImageException.of(
@@ -97,7 +98,7 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
 
     /// Resolves a URL that a server has named. Only a server on loopback may name one without TLS,
     /// and only on loopback.
-    static URI follow(URI server, String location) {
+    static URI resolveLocation(URI server, String location) {
         try {
             var target = server.resolve(new URI(location));
             boolean isAllowed =
@@ -131,9 +132,9 @@ record HttpRequests(Function<URI, Proxies.Route> routes) {
 
     private HttpURLConnection open(URI uri) throws IOException {
         var route = routes.apply(uri);
-        if (route.login().isPresent() && System.getProperty(DISABLED_PROXY_LOGINS) == null) {
+        if (route.login().isPresent() && System.getProperty(DISABLED_SCHEMES_PROPERTY) == null) {
             // By default the JDK sends no password to the proxy of an HTTPS connection.
-            System.setProperty(DISABLED_PROXY_LOGINS, "");
+            System.setProperty(DISABLED_SCHEMES_PROPERTY, "");
         }
         var url = uri.toURL();
         var connection =

@@ -8,13 +8,13 @@ import java.util.Optional;
 ///
 /// @param id the SHA-256 digest of the configuration, as `sha256:…`
 /// @param digest the registry's digest of the manifest or index, if the image was resolved by one
-/// @param contents the directory with the content files, which must not be changed
+/// @param contentDirectory the directory with the content files, which must not be changed
 /// @param entries the root file system after all layers, sorted by path, so parents come first
 public record Image(
         String id,
         Optional<String> digest,
         ImageConfig config,
-        Path contents,
+        Path contentDirectory,
         List<ImageEntry> entries) {
 
     public Image {
@@ -25,12 +25,12 @@ public record Image(
     /// the image's index. The result has no [#digest], because one image can have several.
     ///
     /// @throws ImageException if the image is not in the cache
-    public static Image cached(String id) {
+    public static Image openCached(String id) {
         return ImageCache.ofUser().open(new Digest(id));
     }
 
     Image withDigest(Digest pulled) {
-        return new Image(id, Optional.of(pulled.text()), config, contents, entries);
+        return new Image(id, Optional.of(pulled.text()), config, contentDirectory, entries);
     }
 
     @Override

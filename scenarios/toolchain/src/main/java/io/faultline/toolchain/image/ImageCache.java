@@ -24,11 +24,12 @@ import java.util.function.Consumer;
 record ImageCache(Path directory) {
 
     /// The number changes with the format of the index and the rules for applying layers.
-    private static final String NAME = "images-2";
+    private static final String DIRECTORY_NAME = "images-2";
 
-    private static final String WAITING = "waiting for another command that fetches the same image";
-    private static final String INDEX = "index";
-    private static final String CONTENTS = "contents";
+    private static final String WAITING_MESSAGE =
+            "waiting for another command that fetches the same image";
+    private static final String INDEX_FILE = "index";
+    private static final String CONTENT_DIRECTORY = "contents";
     private static final boolean IS_POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
@@ -36,12 +37,12 @@ record ImageCache(Path directory) {
     private static final Map<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
     static ImageCache ofUser() {
-        return new ImageCache(UserCache.folder().resolve(NAME));
+        return new ImageCache(UserCache.folder().resolve(DIRECTORY_NAME));
     }
 
     /// Does not check the content files.
     Image open(Digest id) {
-        return ImageIndex.read(entry(id).resolve(INDEX))
+        return ImageIndex.read(imageDirectory(id).resolve(INDEX_FILE))
                 .map(index -> image(id, index))
                 .orElseThrow(() ->
                         ImageException.of(
@@ -52,8 +53,8 @@ record ImageCache(Path directory) {
 
     /// Empty unless the image's index is intact, and its content files have their sizes.
     Optional<Image> find(Digest id) {
-        return ImageIndex.read(entry(id).resolve(INDEX))
-                .filter(index -> index.matches(entry(id).resolve(CONTENTS)))
+        return ImageIndex.read(imageDirectory(id).resolve(INDEX_FILE))
+                .filter(index -> index.matches(imageDirectory(id).resolve(CONTENT_DIRECTORY)))
                 .map(index -> image(id, index));
     }
 
@@ -87,13 +88,13 @@ record ImageCache(Path directory) {
         var lockFile = directory.toRealPath().resolve(id.hex() + ".lock");
         var threadLock = LOCKS.computeIfAbsent(lockFile, _ -> new ReentrantLock());
         if (!threadLock.tryLock()) {
-            progress.accept(WAITING);
+            progress.accept(WAITING_MESSAGE);
             threadLock.lock();
         }
         try (var lock =
                 FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
-                progress.accept(WAITING);
+                progress.accept(WAITING_MESSAGE);
                 lock.lock();
             }
             var present = find(id);
@@ -110,12 +111,15 @@ record ImageCache(Path directory) {
         var partial = directory.resolve(image.id().hex() + ".partial");
         CacheEntry.delete(partial);
         try {
-            LayerUnpacker.unpack(image, Files.createDirectories(partial.resolve(CONTENTS)), limits)
-                    .write(partial.resolve(INDEX));
+            LayerUnpacker.unpack(
+                            image,
+                            Files.createDirectories(partial.resolve(CONTENT_DIRECTORY)),
+                            limits)
+                    .write(partial.resolve(INDEX_FILE));
             if (keeps) {
-                Files.deleteIfExists(entry(image.id()).resolve(INDEX));
-                CacheEntry.delete(entry(image.id()));
-                Files.move(partial, entry(image.id()), StandardCopyOption.ATOMIC_MOVE);
+                Files.deleteIfExists(imageDirectory(image.id()).resolve(INDEX_FILE));
+                CacheEntry.delete(imageDirectory(image.id()));
+                Files.move(partial, imageDirectory(image.id()), StandardCopyOption.ATOMIC_MOVE);
             }
         } finally {
             CacheEntry.delete(partial);
@@ -151,11 +155,11 @@ record ImageCache(Path directory) {
                 id.text(),
                 Optional.empty(),
                 index.config(),
-                entry(id).resolve(CONTENTS),
+                imageDirectory(id).resolve(CONTENT_DIRECTORY),
                 index.entries());
     }
 
-    private Path entry(Digest id) {
+    private Path imageDirectory(Digest id) {
         return directory.resolve(id.hex());
     }
 

@@ -28,7 +28,8 @@ public record ImageConfig(
         List<String> volumes,
         Optional<HealthCheck> healthCheck) {
 
-    private static final Pattern PORTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(\\w+))?");
+    private static final Pattern PORT_RANGE =
+            Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(\\w+))?");
 
     public ImageConfig {
         entrypoint = List.copyOf(entrypoint);
@@ -55,17 +56,17 @@ public record ImageConfig(
                 json.get("User").text(),
                 json.get("WorkingDir").text(),
                 Optional.of(json.get("StopSignal").text()).filter(it -> !it.isEmpty()),
-                json.get("ExposedPorts").names().stream()
+                json.get("ExposedPorts").memberNames().stream()
                         .flatMap(ImageConfig::tcpPorts)
                         .distinct()
                         .sorted()
                         .toList(),
-                json.get("Volumes").names().stream().sorted().toList(),
+                json.get("Volumes").memberNames().stream().sorted().toList(),
                 HealthCheck.of(json.get("Healthcheck")));
     }
 
     private static Stream<Integer> tcpPorts(String exposed) {
-        var match = PORTS.matcher(exposed);
+        var match = PORT_RANGE.matcher(exposed);
         if (!match.matches()) {
             throw ImageException.damaged(
                     "the configuration exposes '%s', which is not a port", exposed);

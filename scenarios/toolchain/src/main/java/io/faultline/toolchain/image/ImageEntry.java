@@ -4,11 +4,11 @@ package io.faultline.toolchain.image;
 ///
 /// @param path absolute and normalised; never `/` itself
 /// @param mode the permissions, with the setuid, setgid and sticky bits
-/// @param modified in seconds since the epoch
+/// @param modifiedTime in seconds since the epoch
 /// @param target for a symbolic link, its target; for a file, the name of its content file in
-///   [Image#contents], which hard links share; for a directory, empty
+///   [Image#contentDirectory], which hard links share; for a directory, empty
 public record ImageEntry(
-        String path, Type type, int mode, int uid, int gid, long modified, String target) {
+        String path, Type type, int mode, int uid, int gid, long modifiedTime, String target) {
 
     public enum Type {
         DIRECTORY,
@@ -16,7 +16,7 @@ public record ImageEntry(
         SYMLINK
     }
 
-    ImageEntry at(String otherPath) {
-        return new ImageEntry(otherPath, type, mode, uid, gid, modified, target);
+    ImageEntry withPath(String otherPath) {
+        return new ImageEntry(otherPath, type, mode, uid, gid, modifiedTime, target);
     }
 }

@@ -34,7 +34,7 @@ public final class ImageException extends IllegalArgumentException {
     }
 
     /// The same failure with the name of its image.
-    ImageException about(String reference) {
+    ImageException withReference(String reference) {
         return new ImageException(
                 "cannot use the image '%s': %s".formatted(printable(reference), getMessage()));
     }

@@ -20,11 +20,11 @@ import java.util.zip.CRC32C;
 /// The file that describes an unpacked image. It is binary, because every worker JVM reads it, and
 /// ends with a checksum.
 ///
-/// @param sizes of the content files, by number
-record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
+/// @param contentSizes of the content files, by number
+record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] contentSizes) {
 
     /// The size of a content file that no entry uses.
-    static final long DELETED = -1;
+    static final long DELETED_SIZE = -1;
 
     void write(Path file) throws IOException {
         var bytes = new ByteArrayOutputStream();
@@ -37,11 +37,11 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
             out.writeInt(entry.mode());
             out.writeInt(entry.uid());
             out.writeInt(entry.gid());
-            out.writeLong(entry.modified());
+            out.writeLong(entry.modifiedTime());
             write(out, entry.target());
         }
-        out.writeInt(sizes.length);
-        for (long size : sizes) {
+        out.writeInt(contentSizes.length);
+        for (long size : contentSizes) {
             out.writeLong(size);
         }
         out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
@@ -68,13 +68,13 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
                 entries,
                 _ ->
                         new ImageEntry(
-                                text(in),
+                                readString(in),
                                 types[in.get()],
                                 in.getInt(),
                                 in.getInt(),
                                 in.getInt(),
                                 in.getLong(),
-                                text(in)));
+                                readString(in)));
         var sizes = new long[in.getInt()];
         in.asLongBuffer().get(sizes);
         return Optional.of(new ImageIndex(config, List.of(entries), sizes));
@@ -83,10 +83,11 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
     /// Whether every content file exists and has its size.
     boolean matches(Path contents) {
         var directory = contents.toFile();
-        for (int number = 0; number < sizes.length; number++) {
+        for (int number = 0; number < contentSizes.length; number++) {
             var file = new File(directory, Integer.toString(number));
-            if (sizes[number] == 0 && !file.isFile()
-                    || sizes[number] != DELETED && file.length() != sizes[number]) {
+            if (contentSizes[number] == 0 && !file.isFile()
+                    || contentSizes[number] != DELETED_SIZE
+                            && file.length() != contentSizes[number]) {
                 return false;
             }
         }
@@ -125,15 +126,15 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
     }
 
     private static ImageConfig config(ByteBuffer in) {
-        var entrypoint = texts(in);
-        var command = texts(in);
+        var entrypoint = readStrings(in);
+        var command = readStrings(in);
         var environment = new LinkedHashMap<String, String>();
-        for (var name : texts(in)) {
-            environment.put(name, text(in));
+        for (var name : readStrings(in)) {
+            environment.put(name, readString(in));
         }
-        var user = text(in);
-        var workingDirectory = text(in);
-        var signal = text(in);
+        var user = readString(in);
+        var workingDirectory = readString(in);
+        var signal = readString(in);
         var ports = new ArrayList<Integer>();
         for (int count = in.getInt(); count > 0; count--) {
             ports.add(in.getInt());
@@ -146,20 +147,20 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
                 workingDirectory,
                 signal.isEmpty() ? Optional.empty() : Optional.of(signal),
                 ports,
-                texts(in),
+                readStrings(in),
                 in.get() == 0
                         ? Optional.empty()
                         : Optional.of(
                                 new HealthCheck(
-                                        texts(in),
-                                        time(in),
-                                        time(in),
-                                        time(in),
-                                        time(in),
+                                        readStrings(in),
+                                        readDuration(in),
+                                        readDuration(in),
+                                        readDuration(in),
+                                        readDuration(in),
                                         Optional.of(in.getInt()).filter(it -> it > 0))));
     }
 
-    private static Optional<Duration> time(ByteBuffer in) {
+    private static Optional<Duration> readDuration(ByteBuffer in) {
         long nanos = in.getLong();
         return nanos == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
     }
@@ -171,10 +172,10 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
         }
     }
 
-    private static List<String> texts(ByteBuffer in) {
+    private static List<String> readStrings(ByteBuffer in) {
         var texts = new ArrayList<String>();
         for (int count = in.getInt(); count > 0; count--) {
-            texts.add(text(in));
+            texts.add(readString(in));
         }
         return texts;
     }
@@ -185,7 +186,7 @@ record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
         out.write(bytes);
     }
 
-    private static String text(ByteBuffer in) {
+    private static String readString(ByteBuffer in) {
         int length = in.getInt();
         int start = in.position();
         in.position(start + length);

@@ -34,7 +34,7 @@ abstract class ImageLayout implements Manifest.Source {
                             + " image; create it with 'docker save', not 'docker export'");
         }
         var chosen =
-                onlyImage(Manifest.candidates(JsonValue.parse(document(OCI_INDEX), OCI_INDEX)));
+                onlyImage(Manifest.candidates(JsonValue.parse(readDocument(OCI_INDEX), OCI_INDEX)));
         return Manifest.select(chosen.verified(manifest(chosen)), this).open(this, limits);
     }
 
@@ -51,7 +51,7 @@ abstract class ImageLayout implements Manifest.Source {
                                         || it.platform().equals(first.platform()))
                         .toList();
         if (rivals.stream().anyMatch(it -> !it.digest().equals(first.digest()))) {
-            throw several(
+            throw ambiguousImageError(
                     rivals.stream().map(it -> it.tag().isEmpty() ? "untagged" : it.tag()).toList());
         }
         return first;
@@ -59,14 +59,14 @@ abstract class ImageLayout implements Manifest.Source {
 
     private PackedImage dockerImage() throws IOException {
         var images = new LinkedHashMap<String, JsonValue>();
-        JsonValue.parse(document(DOCKER_MANIFEST), DOCKER_MANIFEST)
+        JsonValue.parse(readDocument(DOCKER_MANIFEST), DOCKER_MANIFEST)
                 .items()
                 .forEach(it -> images.putIfAbsent(it.get("Config").text(), it));
         if (images.isEmpty()) {
             throw ImageException.damaged("manifest.json lists no image");
         }
         if (images.size() > 1) {
-            throw several(
+            throw ambiguousImageError(
                     images.values().stream()
                             .map(it ->
                                     it.get("RepoTags").texts().stream()
@@ -75,20 +75,20 @@ abstract class ImageLayout implements Manifest.Source {
                             .toList());
         }
         var name = images.firstEntry().getKey();
-        var configuration = document(name);
+        var configuration = readDocument(name);
         var named = DIGEST_IN_NAME.matcher(name);
         if (named.matches() && !Digest.of(configuration).hex().equals(named.group(1))) {
             throw ImageException.damaged("the configuration %s does not match its digest", name);
         }
         var layers = new ArrayList<PackedImage.Layer>();
         for (var layer : images.get(name).get("Layers").texts()) {
-            var file = existing(layer);
+            var file = requireFile(layer);
             layers.add(() -> read(file));
         }
         return new PackedImage(configuration, layers);
     }
 
-    private static ImageException several(List<String> names) {
+    private static ImageException ambiguousImageError(List<String> names) {
         return ImageException.of(
                 "it holds several images (%s); save only one, with 'docker save NAME' or 'skopeo"
                         + " copy'",
@@ -97,12 +97,12 @@ abstract class ImageLayout implements Manifest.Source {
 
     @Override
     public byte[] manifest(Descriptor descriptor) throws IOException {
-        return document(path(descriptor));
+        return readDocument(path(descriptor));
     }
 
     @Override
     public InputStream blob(Descriptor descriptor, String name) throws IOException {
-        var file = existing(path(descriptor));
+        var file = requireFile(path(descriptor));
         var hasher = descriptor.digest().hasher();
         try (var in = new DigestInputStream(read(file), hasher)) {
             var buffer = new byte[1 << 16];
@@ -111,7 +111,7 @@ abstract class ImageLayout implements Manifest.Source {
                 size += count;
             }
             if (size != descriptor.size() || !descriptor.digest().matches(hasher)) {
-                throw descriptor.mismatch();
+                throw descriptor.mismatchError();
             }
         }
         return read(file);
@@ -121,14 +121,14 @@ abstract class ImageLayout implements Manifest.Source {
         return "blobs/" + descriptor.digest().algorithm() + "/" + descriptor.digest().hex();
     }
 
-    private byte[] document(String name) throws IOException {
-        try (var in = read(existing(name))) {
+    private byte[] readDocument(String name) throws IOException {
+        try (var in = read(requireFile(name))) {
             return ImageLimits.readDocument(in, name);
         }
     }
 
-    private String existing(String name) {
-        var normalised = String.join("/", TarReader.parts(name, "the manifest"));
+    private String requireFile(String name) {
+        var normalised = String.join("/", TarReader.pathComponents(name, "the manifest"));
         if (!has(normalised)) {
             throw ImageException.damaged("its file '%s' is missing", name);
         }

@@ -7,44 +7,44 @@ import java.util.Locale;
 
 /// Bounds the disk space, memory and time that an image can take.
 ///
-/// @param bytes applies separately to an archive, the compressed layers and the unpacked layers
-/// @param entries counts those of all layers, with whiteouts and implicit parents
-record ImageLimits(long bytes, int entries) {
+/// @param maxBytes applies separately to an archive, the compressed layers and the unpacked layers
+/// @param maxEntries counts those of all layers, with whiteouts and implicit parents
+record ImageLimits(long maxBytes, int maxEntries) {
 
     static final ImageLimits DEFAULT = new ImageLimits(16L << 30, 1_000_000);
 
     /// A manifest, an index or a configuration.
-    static final int DOCUMENT_BYTES = 8 << 20;
+    static final int MAX_DOCUMENT_BYTES = 8 << 20;
 
     /// The tar headers of one entry, with its long names and extended attributes.
-    static final int HEADER_BYTES = 256 << 10;
+    static final int MAX_HEADER_BYTES = 256 << 10;
 
-    static final int LAYERS = 256;
-    static final int MANIFESTS = 64;
-    static final int PATH_LENGTH = 4096;
+    static final int MAX_LAYERS = 256;
+    static final int MAX_MANIFESTS = 64;
+    static final int MAX_PATH_LENGTH = 4096;
 
     /// All paths and link targets together.
-    static final int NAME_CHARACTERS = 128 << 20;
+    static final int MAX_TOTAL_NAME_CHARACTERS = 128 << 20;
 
     void checkBytes(long count, String subject) {
-        if (count > bytes || count < 0) {
-            throw exceeded(subject, size(bytes));
+        if (count > maxBytes || count < 0) {
+            throw exceededError(subject, formatSize(maxBytes));
         }
     }
 
-    static ImageException exceeded(String subject, String limit) {
+    static ImageException exceededError(String subject, String limit) {
         return ImageException.of("%s exceeds the limit of %s; use a smaller image", subject, limit);
     }
 
     static byte[] readDocument(InputStream in, String document) throws IOException {
-        var content = in.readNBytes(DOCUMENT_BYTES + 1);
-        if (content.length > DOCUMENT_BYTES) {
-            throw exceeded(document, size(DOCUMENT_BYTES));
+        var content = in.readNBytes(MAX_DOCUMENT_BYTES + 1);
+        if (content.length > MAX_DOCUMENT_BYTES) {
+            throw exceededError(document, formatSize(MAX_DOCUMENT_BYTES));
         }
         return content;
     }
 
-    static String size(long count) {
+    static String formatSize(long count) {
         var units = List.of("KiB", "MiB", "GiB");
         int unit =
                 Math.clamp(

@@ -73,7 +73,8 @@ public final class ImageStore {
     ///
     /// @throws ImageException if the image cannot be found, is damaged or exceeds a limit
     public Image resolve(String reference) {
-        return reporting(reference, () -> isPath(reference) ? saved(reference) : named(reference));
+        return withErrorContext(
+                reference, () -> isPath(reference) ? loadSaved(reference) : resolveName(reference));
     }
 
     /// Finds an image that the user builds: at a path, or in the engine. It ignores the lock file,
@@ -82,26 +83,26 @@ public final class ImageStore {
     /// @return empty if no running engine has the name
     /// @throws ImageException if a path does not exist, or the image is damaged or exceeds a limit
     public Optional<Image> findLocal(String reference) {
-        return reporting(
+        return withErrorContext(
                 reference,
                 () -> {
                     if (isPath(reference)) {
-                        return Optional.of(saved(reference));
+                        return Optional.of(loadSaved(reference));
                     }
                     ImageReference.parse(reference);
                     return engines.find(reference);
                 });
     }
 
-    private Image saved(String path) throws IOException {
+    private Image loadSaved(String path) throws IOException {
         return new SavedImages(cache, limits, progress).load(lockFile.resolveSibling(path));
     }
 
-    private Image named(String reference) throws IOException {
+    private Image resolveName(String reference) throws IOException {
         var name = ImageReference.parse(reference);
         var pin = name.digest().or(() -> new LockFile(lockFile).find(name));
         if (pin.isPresent()) {
-            return pinned(name, pin.get());
+            return resolvePinned(name, pin.get());
         }
         // An engine does not tell a pulled image from one that is being developed, so it pins none.
         var local = engines.find(reference);
@@ -111,11 +112,11 @@ public final class ImageStore {
         var image = pull(name);
         var pulled = new Digest(image.digest().orElseThrow());
         var agreed = pin(name, pulled);
-        return agreed.equals(pulled) ? image : pinned(name, agreed);
+        return agreed.equals(pulled) ? image : resolvePinned(name, agreed);
     }
 
-    private Image pinned(ImageReference name, Digest pin) throws IOException {
-        var known = cache.findByKey(key(pin));
+    private Image resolvePinned(ImageReference name, Digest pin) throws IOException {
+        var known = cache.findByKey(cacheKey(pin));
         if (known.isPresent()) {
             return known.get().withDigest(pin);
         }
@@ -149,7 +150,7 @@ public final class ImageStore {
                         limits,
                         false,
                         progress);
-        return cache.remember(key(digest), image).withDigest(digest);
+        return cache.remember(cacheKey(digest), image).withDigest(digest);
     }
 
     private Digest pin(ImageReference name, Digest digest) {
@@ -168,11 +169,11 @@ public final class ImageStore {
         }
     }
 
-    private static String key(Digest manifest) {
+    private static String cacheKey(Digest manifest) {
         return "manifest " + manifest;
     }
 
-    private <T> T reporting(String reference, Lookup<T> lookup) {
+    private <T> T withErrorContext(String reference, Lookup<T> lookup) {
         ImageException failure;
         try {
             return lookup.run();
@@ -190,7 +191,8 @@ public final class ImageStore {
         }
         // An interrupt closes the open files, which would look like damage.
         throw (Thread.currentThread().isInterrupted() ? ImageException.interrupted() : failure)
-                .about(isPath(reference) ? reference : ImageReference.withoutLogin(reference));
+                .withReference(
+                        isPath(reference) ? reference : ImageReference.withoutLogin(reference));
     }
 
     private ImageException fileFailure(IOException cause) {

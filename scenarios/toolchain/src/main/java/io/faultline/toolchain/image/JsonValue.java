@@ -18,12 +18,12 @@ import java.util.Optional;
 final class JsonValue {
 
     private final Object value;
-    private final String document;
+    private final String documentName;
     private final String name;
 
-    private JsonValue(Object value, String document, String name) {
+    private JsonValue(Object value, String documentName, String name) {
         this.value = value;
-        this.document = document;
+        this.documentName = documentName;
         this.name = name;
     }
 
@@ -72,10 +72,10 @@ final class JsonValue {
     }
 
     JsonValue get(String member) {
-        return new JsonValue(members().get(member), document, "'" + member + "'");
+        return new JsonValue(members().get(member), documentName, "'" + member + "'");
     }
 
-    List<String> names() {
+    List<String> memberNames() {
         return members().keySet().stream().map(String::valueOf).toList();
     }
 
@@ -84,9 +84,9 @@ final class JsonValue {
             case null -> List.of();
             case List<?> items ->
                     items.stream()
-                            .map(it -> new JsonValue(it, document, "an item of " + name))
+                            .map(it -> new JsonValue(it, documentName, "an item of " + name))
                             .toList();
-            default -> throw expected("a list");
+            default -> throw typeError("a list");
         };
     }
 
@@ -94,7 +94,7 @@ final class JsonValue {
         return switch (value) {
             case null -> "";
             case String text -> text;
-            default -> throw expected("a string");
+            default -> throw typeError("a string");
         };
     }
 
@@ -110,7 +110,7 @@ final class JsonValue {
             case null -> Optional.empty();
             case Integer number -> Optional.of(number.longValue());
             case Long number -> Optional.of(number);
-            default -> throw expected("a 64-bit integer");
+            default -> throw typeError("a 64-bit integer");
         };
     }
 
@@ -118,11 +118,11 @@ final class JsonValue {
         return switch (value) {
             case null -> Map.of();
             case Map<?, ?> members -> members;
-            default -> throw expected("an object");
+            default -> throw typeError("an object");
         };
     }
 
-    private ImageException expected(String type) {
-        return ImageException.damaged("%s of %s is not %s", name, document, type);
+    private ImageException typeError(String type) {
+        return ImageException.damaged("%s of %s is not %s", name, documentName, type);
     }
 }

@@ -18,17 +18,17 @@ final class LayerUnpacker {
 
     private static final int MODE_BITS = (1 << 12) - 1;
 
-    private final Path contents;
+    private final Path contentDirectory;
     private final ImageLimits limits;
     private final RootTree tree;
 
     /// The sizes of the content files, by number.
-    private final List<Long> sizes = new ArrayList<>();
+    private final List<Long> contentSizes = new ArrayList<>();
 
     private long usedBytes;
 
-    private LayerUnpacker(Path contents, ImageLimits limits) {
-        this.contents = contents;
+    private LayerUnpacker(Path contentDirectory, ImageLimits limits) {
+        this.contentDirectory = contentDirectory;
         this.limits = limits;
         tree = new RootTree(limits);
     }
@@ -60,12 +60,12 @@ final class LayerUnpacker {
     }
 
     private void add(TarArchiveEntry header, TarReader tar, String layer) throws IOException {
-        var path = TarReader.parts(header.getName(), layer);
+        var path = TarReader.pathComponents(header.getName(), layer);
         if (tree.applyWhiteout(path)) {
             return;
         }
         if (header.isLink()) {
-            tree.addHardLink(path, TarReader.parts(header.getLinkName(), layer));
+            tree.addHardLink(path, TarReader.pathComponents(header.getLinkName(), layer));
         } else if (header.isSymbolicLink()) {
             tree.add(path, entry(header, ImageEntry.Type.SYMLINK, header.getLinkName()), false);
         } else if (header.isDirectory()) {
@@ -73,11 +73,11 @@ final class LayerUnpacker {
         } else if (header.isCharacterDevice() || header.isBlockDevice() || header.isFIFO()) {
             tree.add(path, entry(header, ImageEntry.Type.FILE, ""), true);
         } else {
-            var number = Integer.toString(sizes.size());
+            var number = Integer.toString(contentSizes.size());
             tree.add(path, entry(header, ImageEntry.Type.FILE, number), false);
-            var file = contents.resolve(number);
+            var file = contentDirectory.resolve(number);
             try (var out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
-                sizes.add(tar.copyTo(out));
+                contentSizes.add(tar.copyTo(out));
             }
             ImageCache.setPermissions(file, "r-xr-xr-x");
         }
@@ -102,13 +102,13 @@ final class LayerUnpacker {
                         .filter(it -> it.type() == ImageEntry.Type.FILE)
                         .map(ImageEntry::target)
                         .collect(Collectors.toSet());
-        var kept = new long[sizes.size()];
+        var kept = new long[contentSizes.size()];
         for (int number = 0; number < kept.length; number++) {
             if (used.contains(Integer.toString(number))) {
-                kept[number] = sizes.get(number);
+                kept[number] = contentSizes.get(number);
             } else {
-                kept[number] = ImageIndex.DELETED;
-                Files.delete(contents.resolve(Integer.toString(number)));
+                kept[number] = ImageIndex.DELETED_SIZE;
+                Files.delete(contentDirectory.resolve(Integer.toString(number)));
             }
         }
         return new ImageIndex(image.config(), entries, kept);

@@ -34,7 +34,7 @@ final class LockFile {
             """;
 
     /// A JVM may hold a given file lock only once.
-    private static final Object WRITING = new Object();
+    private static final Object WRITE_LOCK = new Object();
 
     private final Path file;
 
@@ -51,7 +51,7 @@ final class LockFile {
     /// @param mutex the file that writers lock, which is not in the user's project
     /// @return the pin that applies
     Digest pin(ImageReference name, Digest digest, Path mutex) throws IOException {
-        synchronized (WRITING) {
+        synchronized (WRITE_LOCK) {
             try (var lock =
                     FileChannel.open(mutex, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock.lock();
@@ -87,7 +87,7 @@ final class LockFile {
                             .map(this::members)
                             .orElse(List.of())) {
                 if (!text(section.getKeyNode()).equals(SECTION)) {
-                    throw invalid(
+                    throw formatError(
                             section.getKeyNode().getStartMark(), "the only key must be 'images'");
                 }
                 members(section.getValueNode()).forEach(pin -> add(pin, pins));
@@ -95,9 +95,10 @@ final class LockFile {
         } catch (NoSuchFileException _) {
             // Nothing is pinned yet.
         } catch (MarkedYamlEngineException e) {
-            throw invalid(e.getProblemMark(), "this is not valid YAML");
+            throw formatError(e.getProblemMark(), "this is not valid YAML");
         } catch (IOException | YamlEngineException e) {
-            throw invalid(Optional.empty(), "it cannot be read (" + ImageException.reason(e) + ")");
+            throw formatError(
+                    Optional.empty(), "it cannot be read (" + ImageException.reason(e) + ")");
         }
         return pins;
     }
@@ -108,14 +109,15 @@ final class LockFile {
         try {
             name = ImageReference.parse(text(pin.getKeyNode()));
         } catch (ImageException _) {
-            throw invalid(position, "this is not the name of an image");
+            throw formatError(position, "this is not the name of an image");
         }
         var digest = text(pin.getValueNode());
         if (!Digest.isValid(digest)) {
-            throw invalid(pin.getValueNode().getStartMark(), "'" + digest + "' is not a digest");
+            throw formatError(
+                    pin.getValueNode().getStartMark(), "'" + digest + "' is not a digest");
         }
         if (pins.put(name.toString(), new Digest(digest)) != null) {
-            throw invalid(position, name + " is pinned twice");
+            throw formatError(position, name + " is pinned twice");
         }
     }
 
@@ -123,7 +125,7 @@ final class LockFile {
         return switch (node) {
             case MappingNode mapping -> mapping.getValue();
             case ScalarNode scalar when scalar.getValue().isEmpty() -> List.of();
-            default -> throw invalid(node.getStartMark(), "this is not a mapping");
+            default -> throw formatError(node.getStartMark(), "this is not a mapping");
         };
     }
 
@@ -131,7 +133,7 @@ final class LockFile {
         return node instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
-    private ImageException invalid(Optional<Mark> mark, String problem) {
+    private ImageException formatError(Optional<Mark> mark, String problem) {
         return ImageException.of(
                 "%s%s: %s; correct the file, or delete it to pin the current images",
                 file,

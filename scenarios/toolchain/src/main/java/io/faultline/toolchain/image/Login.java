@@ -16,7 +16,7 @@ record Login(String user, String secret) {
     }
 
     /// The value of an `Authorization` header.
-    String basic() {
+    String basicAuthorization() {
         return "Basic "
                 + Base64.getEncoder()
                         .encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));

@@ -39,8 +39,9 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
     static Manifest select(byte[] document, Source source) throws IOException {
         var json = JsonValue.parse(document, "the manifest");
         for (int depth = 0; json.get("manifests").isPresent(); depth++) {
-            if (depth == ImageLimits.MANIFESTS) {
-                throw ImageLimits.exceeded("the nesting of indexes", "" + ImageLimits.MANIFESTS);
+            if (depth == ImageLimits.MAX_MANIFESTS) {
+                throw ImageLimits.exceededError(
+                        "the nesting of indexes", "" + ImageLimits.MAX_MANIFESTS);
             }
             var chosen = candidates(json).getFirst();
             json = JsonValue.parse(chosen.verified(source.manifest(chosen)), "the manifest");
@@ -72,7 +73,7 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
                                         .thenComparing(it -> !it.platform().isBaseline()))
                         .toList();
         if (supported.isEmpty()) {
-            throw Platform.unsupported(all.stream().map(Descriptor::platform).toList());
+            throw Platform.unsupportedError(all.stream().map(Descriptor::platform).toList());
         }
         return supported;
     }
@@ -86,9 +87,9 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
 
     /// Reads the configuration, unless the declared sizes already exceed a limit.
     PackedImage open(Source source, ImageLimits limits) throws IOException {
-        if (configuration.size() > ImageLimits.DOCUMENT_BYTES) {
-            throw ImageLimits.exceeded(
-                    "the configuration", ImageLimits.size(ImageLimits.DOCUMENT_BYTES));
+        if (configuration.size() > ImageLimits.MAX_DOCUMENT_BYTES) {
+            throw ImageLimits.exceededError(
+                    "the configuration", ImageLimits.formatSize(ImageLimits.MAX_DOCUMENT_BYTES));
         }
         var packed = new ArrayList<PackedImage.Layer>();
         long total = 0;

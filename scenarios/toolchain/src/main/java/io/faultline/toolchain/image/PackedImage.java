@@ -27,10 +27,10 @@ final class PackedImage {
                             + " another kind of artifact");
         }
         if (!Platform.of(json).isSupported()) {
-            throw Platform.unsupported(List.of(Platform.of(json)));
+            throw Platform.unsupportedError(List.of(Platform.of(json)));
         }
-        if (layers.size() > ImageLimits.LAYERS) {
-            throw ImageLimits.exceeded("the number of layers", "" + ImageLimits.LAYERS);
+        if (layers.size() > ImageLimits.MAX_LAYERS) {
+            throw ImageLimits.exceededError("the number of layers", "" + ImageLimits.MAX_LAYERS);
         }
         id = Digest.of(configuration);
         this.layers = List.copyOf(layers);

@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 /// The operating system and processor for which an image was built. A part is empty if unknown.
 record Platform(String os, String architecture, String variant) {
 
-    private static final Architecture.Names MACHINE = Abi.ARCHITECTURE.names();
+    private static final Architecture.Names HOST_ARCHITECTURE = Abi.ARCHITECTURE.names();
 
     /// The only platform that the supervisor runs on this machine.
-    static final Platform SUPPORTED = new Platform("linux", MACHINE.image(), "");
+    static final Platform SUPPORTED =
+            new Platform("linux", HOST_ARCHITECTURE.ociArchitecture(), "");
 
     /// @param json a configuration, or the `platform` of a descriptor
     static Platform of(JsonValue json) {
@@ -22,15 +23,16 @@ record Platform(String os, String architecture, String variant) {
 
     boolean isSupported() {
         return (os.isEmpty() || os.equals(SUPPORTED.os))
-                && List.of("", SUPPORTED.architecture, MACHINE.machine()).contains(architecture);
+                && List.of("", SUPPORTED.architecture, HOST_ARCHITECTURE.unameMachine())
+                        .contains(architecture);
     }
 
     /// Whether it runs on every processor of its architecture.
     boolean isBaseline() {
-        return variant.isEmpty() || variant.equals(MACHINE.variant());
+        return variant.isEmpty() || variant.equals(HOST_ARCHITECTURE.ociVariant());
     }
 
-    static ImageException unsupported(List<Platform> available) {
+    static ImageException unsupportedError(List<Platform> available) {
         // BuildKit lists its attestations as unknown/unknown.
         var names =
                 available.stream()

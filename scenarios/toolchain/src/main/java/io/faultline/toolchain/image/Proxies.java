@@ -27,7 +27,7 @@ record Proxies(BuildEnvironment environment) {
     /// Decides by the text alone, because a name that resolves to loopback today may not tomorrow.
     static boolean isLoopback(URI uri) {
         return "localhost".equalsIgnoreCase(uri.getHost())
-                || literal(uri.getHost()).filter(InetAddress::isLoopbackAddress).isPresent();
+                || parseIpLiteral(uri.getHost()).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
     Route route(URI target) {
@@ -74,8 +74,9 @@ record Proxies(BuildEnvironment environment) {
         var host = target.getHost().toLowerCase(Locale.ROOT);
         var network = rule.split("/", 2);
         if (network.length == 2) {
-            return literal(network[0])
-                    .flatMap(base -> literal(host).filter(it -> isInNetwork(it, base, network[1])))
+            return parseIpLiteral(network[0])
+                    .flatMap(base ->
+                            parseIpLiteral(host).filter(it -> isInNetwork(it, base, network[1])))
                     .isPresent();
         }
         var domain = "." + rule.replaceFirst("^\\*?\\.", "");
@@ -94,7 +95,7 @@ record Proxies(BuildEnvironment environment) {
                         <= base.getAddress().length * Byte.SIZE - Integer.parseInt(prefixLength);
     }
 
-    private static Optional<InetAddress> literal(String host) {
+    private static Optional<InetAddress> parseIpLiteral(String host) {
         try {
             return Optional.ofNullable(host).map(InetAddress::ofLiteral);
         } catch (IllegalArgumentException _) {

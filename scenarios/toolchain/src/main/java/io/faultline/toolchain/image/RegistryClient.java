@@ -42,7 +42,9 @@ record RegistryClient(
     @Override
     public byte[] manifest(Descriptor descriptor) {
         return manifest(
-                descriptor.digest().text(), Optional.of(descriptor.digest()), lacks(descriptor));
+                descriptor.digest().text(),
+                Optional.of(descriptor.digest()),
+                missingPartMessage(descriptor));
     }
 
     private byte[] manifest(String name, Optional<Digest> expected, String missing) {
@@ -90,15 +92,15 @@ record RegistryClient(
     public InputStream blob(Descriptor descriptor, String name) throws IOException {
         var download = new Download(descriptor, name, cache.temporaryFile());
         try {
-            download.report();
-            return retries.run(image.registry(), () -> download.received, download::resume);
+            download.reportProgress();
+            return retries.run(image.registry(), () -> download.receivedBytes, download::resume);
         } catch (RuntimeException e) {
             download.file.close();
             throw e;
         }
     }
 
-    private String lacks(Descriptor descriptor) {
+    private String missingPartMessage(Descriptor descriptor) {
         return "%s lacks its part %s; push the image again"
                 .formatted(image.registry(), descriptor.digest());
     }
@@ -108,8 +110,8 @@ record RegistryClient(
         private final String name;
         private final FileChannel file;
         private final MessageDigest hasher;
-        private long received;
-        private long reportedNanos;
+        private long receivedBytes;
+        private long lastReportNanos;
 
         Download(Descriptor blob, String name, FileChannel file) {
             this.blob = blob;
@@ -119,14 +121,14 @@ record RegistryClient(
         }
 
         InputStream resume() throws IOException {
-            boolean hasPart = received > 0 && received < blob.size();
+            boolean hasPart = receivedBytes > 0 && receivedBytes < blob.size();
             try (var response =
                     session.get(
                             "blobs/" + blob.digest(),
-                            hasPart ? Map.of("Range", "bytes=" + received + "-") : Map.of(),
-                            lacks(blob))) {
+                            hasPart ? Map.of("Range", "bytes=" + receivedBytes + "-") : Map.of(),
+                            missingPartMessage(blob))) {
                 if (!hasPart || response.status() != HttpURLConnection.HTTP_PARTIAL) {
-                    received = 0;
+                    receivedBytes = 0;
                     hasher.reset();
                 }
                 var body = response.body();
@@ -135,43 +137,45 @@ record RegistryClient(
                     append(buffer, count);
                 }
             }
-            if (received < blob.size()) {
+            if (receivedBytes < blob.size()) {
                 throw new EOFException();
             }
             if (!blob.digest().matches(hasher)) {
-                throw blob.mismatch();
+                throw blob.mismatchError();
             }
             return Channels.newInputStream(file);
         }
 
         private void append(byte[] bytes, int count) {
-            if (received + count > blob.size()) {
-                throw blob.mismatch();
+            if (receivedBytes + count > blob.size()) {
+                throw blob.mismatchError();
             }
             hasher.update(bytes, 0, count);
             try {
                 for (var rest = ByteBuffer.wrap(bytes, 0, count); rest.hasRemaining(); ) {
-                    received += file.write(rest, received);
+                    receivedBytes += file.write(rest, receivedBytes);
                 }
             } catch (IOException e) {
                 // A full disk is no reason for another attempt.
                 throw new UncheckedIOException(e);
             }
-            if (System.nanoTime() - reportedNanos > PROGRESS_INTERVAL.toNanos()) {
-                report();
+            if (System.nanoTime() - lastReportNanos > PROGRESS_INTERVAL.toNanos()) {
+                reportProgress();
             }
         }
 
-        void report() {
-            reportedNanos = System.nanoTime();
+        void reportProgress() {
+            lastReportNanos = System.nanoTime();
             progress.accept(
                     "pulling %s/%s: %s, %s%s"
                             .formatted(
                                     image.registry(),
                                     image.repository(),
                                     name,
-                                    received == 0 ? "" : ImageLimits.size(received) + " of ",
-                                    ImageLimits.size(blob.size())));
+                                    receivedBytes == 0
+                                            ? ""
+                                            : ImageLimits.formatSize(receivedBytes) + " of ",
+                                    ImageLimits.formatSize(blob.size())));
         }
     }
 }

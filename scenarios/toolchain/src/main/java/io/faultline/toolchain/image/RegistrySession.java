@@ -20,7 +20,7 @@ final class RegistrySession {
     private final ImageReference image;
     private final HttpRequests http;
     private final StoredLogins logins;
-    private URI api;
+    private URI apiUri;
     private boolean hasSearchedLogins;
     private Optional<Login> login = Optional.empty();
     private Optional<String> authorization = Optional.empty();
@@ -38,14 +38,14 @@ final class RegistrySession {
     /// @throws IOException if another attempt may succeed
     HttpRequests.Response get(String path, Map<String, String> headers, String missing)
             throws IOException {
-        var uri = api().resolve(image.repository() + "/" + path);
+        var uri = apiUri().resolve(image.repository() + "/" + path);
         var response = http.get(uri, headers, authorization);
         // A token can expire during a pull. The target of a redirect must not ask for the login.
         if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                 && HttpRequests.hasSameOrigin(uri, response.uri())) {
             var challenges = response.challenges();
             response.close();
-            authorization = Optional.of(answer(challenges));
+            authorization = Optional.of(answerChallenges(challenges));
             response = http.get(uri, headers, authorization);
         }
         if (response.status() == HttpURLConnection.HTTP_OK
@@ -59,19 +59,19 @@ final class RegistrySession {
         }
     }
 
-    private URI api() throws IOException {
-        if (api == null) {
+    private URI apiUri() throws IOException {
+        if (apiUri == null) {
             var plain = URI.create("http://" + image.apiHost() + "/v2/");
             if (plain.getHost() == null) {
                 throw ImageException.of(
                         "%s is not a valid host name; correct the registry", image.registry());
             }
-            api =
+            apiUri =
                     Proxies.isLoopback(plain) && servesPlainHttp(plain)
                             ? plain
                             : URI.create("https://" + image.apiHost() + "/v2/");
         }
-        return api;
+        return apiUri;
     }
 
     /// A TLS server answers plain HTTP with status 400, an alert or a closed connection.
@@ -89,7 +89,7 @@ final class RegistrySession {
         }
     }
 
-    private String answer(List<Challenge> challenges) throws IOException {
+    private String answerChallenges(List<Challenge> challenges) throws IOException {
         if (!hasSearchedLogins) {
             login = logins.find(image);
             hasSearchedLogins = true;
@@ -104,16 +104,18 @@ final class RegistrySession {
                             + " or Podman",
                     image.registry());
         }
-        return login.orElseThrow(this::denied).basic();
+        return login.orElseThrow(this::accessDeniedError).basicAuthorization();
     }
 
     private String token(Challenge challenge) throws IOException {
-        var realm = HttpRequests.follow(api, challenge.parameters().getOrDefault("realm", ""));
+        var realm =
+                HttpRequests.resolveLocation(
+                        apiUri, challenge.parameters().getOrDefault("realm", ""));
         var query =
                 "scope="
-                        + encoded("repository:" + image.repository() + ":pull")
+                        + urlEncode("repository:" + image.repository() + ":pull")
                         + Optional.ofNullable(challenge.parameters().get("service"))
-                                .map(it -> "&service=" + encoded(it))
+                                .map(it -> "&service=" + urlEncode(it))
                                 .orElse("");
         try (var response =
                 login.filter(Login::isToken).isPresent()
@@ -121,16 +123,16 @@ final class RegistrySession {
                                 realm,
                                 query
                                         + "&client_id=faultline&grant_type=refresh_token&refresh_token="
-                                        + encoded(login.get().secret()))
+                                        + urlEncode(login.get().secret()))
                         : http.get(
                                 URI.create(
                                         realm + (realm.getRawQuery() == null ? "?" : "&") + query),
                                 Map.of(),
-                                login.map(Login::basic))) {
+                                login.map(Login::basicAuthorization))) {
             if (response.status() != HttpURLConnection.HTTP_OK) {
                 throw failure(response);
             }
-            return token(response.body().readNBytes(ImageLimits.DOCUMENT_BYTES))
+            return token(response.body().readNBytes(ImageLimits.MAX_DOCUMENT_BYTES))
                     .orElseThrow(() ->
                             ImageException.of(
                                     "%s has answered without a valid token; pull the image with"
@@ -153,24 +155,24 @@ final class RegistrySession {
 
     /// The body is not shown, because a server may repeat a credential in it.
     private ImageException failure(HttpRequests.Response response) throws IOException {
-        Retries.check(response);
+        Retries.checkStatus(response);
         return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                         || response.status() == HttpURLConnection.HTTP_FORBIDDEN
-                ? denied()
+                ? accessDeniedError()
                 : ImageException.of(
                         "%s has answered with HTTP status %s; check that 'docker pull' works for"
                                 + " this image",
                         response.uri().getHost(), response.status());
     }
 
-    private ImageException denied() {
+    private ImageException accessDeniedError() {
         return ImageException.of(
                 "%s denies access %s, or has no such image; check the name, build the image, or run"
                         + " 'docker login %1$s'",
                 image.registry(), login.isPresent() ? "with your stored login" : "without a login");
     }
 
-    private static String encoded(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

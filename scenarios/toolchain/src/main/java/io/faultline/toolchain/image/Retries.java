@@ -10,13 +10,13 @@ import java.util.function.LongSupplier;
 
 /// Repeats a request to a registry after failures that may pass.
 ///
-/// @param pause waits between attempts
-record Retries(Consumer<Duration> pause, Consumer<String> progress) {
+/// @param sleeper waits between attempts
+record Retries(Consumer<Duration> sleeper, Consumer<String> progress) {
 
-    private static final int ATTEMPTS = 4;
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final int MAX_ATTEMPTS = 4;
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final int TOO_MANY_REQUESTS = 429;
-    private static final Set<Integer> TEMPORARY =
+    private static final Set<Integer> RETRYABLE_STATUSES =
             Set.of(408, TOO_MANY_REQUESTS, 500, 502, 503, 504);
 
     @FunctionalInterface
@@ -37,8 +37,8 @@ record Retries(Consumer<Duration> pause, Consumer<String> progress) {
     }
 
     /// Fails the attempt if the status asks for another one.
-    static void check(HttpRequests.Response response) throws IOException {
-        if (TEMPORARY.contains(response.status())) {
+    static void checkStatus(HttpRequests.Response response) throws IOException {
+        if (RETRYABLE_STATUSES.contains(response.status())) {
             long seconds =
                     response.header("Retry-After")
                             .filter(it -> it.matches("\\d{1,9}"))
@@ -72,8 +72,8 @@ record Retries(Consumer<Duration> pause, Consumer<String> progress) {
                                 Math.max(
                                         1L << failures - 1,
                                         e instanceof Busy busy ? busy.retryAfter.toSeconds() : 0));
-                if (failures == ATTEMPTS
-                        || wait.compareTo(LONGEST_PAUSE) > 0
+                if (failures == MAX_ATTEMPTS
+                        || wait.compareTo(MAX_PAUSE) > 0
                         || e instanceof UnknownHostException
                         || isUntrusted(e)
                         || Thread.currentThread().isInterrupted()) {
@@ -82,7 +82,7 @@ record Retries(Consumer<Duration> pause, Consumer<String> progress) {
                 progress.accept(
                         "%s has failed (%s); trying again in %s s"
                                 .formatted(registry, ImageException.reason(e), wait.toSeconds()));
-                pause.accept(wait);
+                sleeper.accept(wait);
             }
         }
     }

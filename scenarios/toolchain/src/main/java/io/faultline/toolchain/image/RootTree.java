@@ -13,17 +13,17 @@ import java.util.Optional;
 /// real one, so links cannot lead out of the image.
 final class RootTree {
 
-    private static final String WHITEOUT = ".wh.";
-    private static final String OPAQUE = ".wh..wh..opq";
+    private static final String WHITEOUT_PREFIX = ".wh.";
+    private static final String OPAQUE_WHITEOUT = ".wh..wh..opq";
     private static final int MAX_LINKS = 40;
     private static final ImageEntry IMPLICIT_DIRECTORY =
             new ImageEntry("", ImageEntry.Type.DIRECTORY, Integer.parseInt("755", 8), 0, 0, 0, "");
 
     private final ImageLimits limits;
     private final Node root = new Node(null, IMPLICIT_DIRECTORY);
-    private int layer;
+    private int currentLayer;
     private int entryCount;
-    private long characters;
+    private long nameCharacterCount;
 
     private static final class Node {
         private final Node parent;
@@ -51,36 +51,36 @@ final class RootTree {
     }
 
     void startLayer() {
-        layer++;
+        currentLayer++;
     }
 
     /// Applies the entry if it is a whiteout, which affects only lower layers.
     boolean applyWhiteout(List<String> path) {
-        if (path.isEmpty() || !path.getLast().startsWith(WHITEOUT)) {
+        if (path.isEmpty() || !path.getLast().startsWith(WHITEOUT_PREFIX)) {
             return false;
         }
-        count(0);
+        countEntry(0);
         var name = path.getLast();
-        parent(path, name.equals(OPAQUE))
+        parent(path, name.equals(OPAQUE_WHITEOUT))
                 .ifPresent(directory -> {
                     var hidden =
-                            name.equals(OPAQUE)
+                            name.equals(OPAQUE_WHITEOUT)
                                     ? List.copyOf(directory.children.keySet())
-                                    : List.of(name.substring(WHITEOUT.length()));
+                                    : List.of(name.substring(WHITEOUT_PREFIX.length()));
                     hidden.forEach(it ->
                             directory.children.computeIfPresent(
-                                    it, (_, node) -> removeLower(node) ? null : node));
+                                    it, (_, node) -> removeLowerLayerEntries(node) ? null : node));
                 });
         return true;
     }
 
     /// Removes the descendants that come from lower layers, and tells whether the node does itself.
-    private boolean removeLower(Node node) {
-        if (node.layer < layer) {
+    private boolean removeLowerLayerEntries(Node node) {
+        if (node.layer < currentLayer) {
             return true;
         }
         for (var children = node.children.values().iterator(); children.hasNext(); ) {
-            if (removeLower(children.next())) {
+            if (removeLowerLayerEntries(children.next())) {
                 children.remove();
             }
         }
@@ -92,9 +92,9 @@ final class RootTree {
         if (path.isEmpty()) {
             if (entry.type() != ImageEntry.Type.DIRECTORY) {
                 throw ImageException.damaged(
-                        "layer %s replaces the root directory with a file", layer);
+                        "layer %s replaces the root directory with a file", currentLayer);
             }
-            count(0);
+            countEntry(0);
             return;
         }
         put(parent(path, true).orElseThrow(), path.getLast(), entry).isOmitted = isOmitted;
@@ -111,17 +111,18 @@ final class RootTree {
                                 ImageException.damaged(
                                         "layer %s links '%s' to '%s', which is not a file of the"
                                                 + " image",
-                                        layer, text(path), text(target)));
+                                        currentLayer, formatPath(path), formatPath(target)));
         add(path, linked.entry, linked.isOmitted);
     }
 
     private Node put(Node directory, String name, ImageEntry entry) {
-        var placed = entry.at(directory.entry.path() + "/" + name);
-        if (Math.max(placed.path().length(), placed.target().length()) > ImageLimits.PATH_LENGTH) {
-            throw ImageLimits.exceeded(
-                    "a path in layer " + layer, ImageLimits.PATH_LENGTH + " characters");
+        var placed = entry.withPath(directory.entry.path() + "/" + name);
+        if (Math.max(placed.path().length(), placed.target().length())
+                > ImageLimits.MAX_PATH_LENGTH) {
+            throw ImageLimits.exceededError(
+                    "a path in layer " + currentLayer, ImageLimits.MAX_PATH_LENGTH + " characters");
         }
-        count(placed.path().length() + placed.target().length());
+        countEntry(placed.path().length() + placed.target().length());
         var node = directory.children.get(name);
         if (node != null
                 && node.is(ImageEntry.Type.DIRECTORY)
@@ -132,9 +133,9 @@ final class RootTree {
             directory.children.put(name, node);
         }
         for (var written = node;
-                written != null && written.layer < layer;
+                written != null && written.layer < currentLayer;
                 written = written.parent) {
-            written.layer = layer;
+            written.layer = currentLayer;
         }
         return node;
     }
@@ -157,35 +158,37 @@ final class RootTree {
             } else if (child != null && child.is(ImageEntry.Type.SYMLINK)) {
                 if (++links > MAX_LINKS) {
                     throw ImageException.damaged(
-                            "layer %s has '%s' behind a loop of symbolic links", layer, text(path));
+                            "layer %s has '%s' behind a loop of symbolic links",
+                            currentLayer, formatPath(path));
                 }
                 List.of(child.entry.target().split("/")).reversed().forEach(remaining::addFirst);
                 directory = child.entry.target().startsWith("/") ? root : directory;
             } else if (!creates) {
                 return Optional.empty();
-            } else if (child == null || child.layer < layer) {
+            } else if (child == null || child.layer < currentLayer) {
                 directory = put(directory, name, IMPLICIT_DIRECTORY);
             } else {
                 throw ImageException.damaged(
                         "layer %s has '%s' below the file '%s'",
-                        layer, text(path), child.entry.path());
+                        currentLayer, formatPath(path), child.entry.path());
             }
         }
         return Optional.of(directory);
     }
 
-    private void count(int nameLength) {
-        characters += nameLength;
-        if (++entryCount > limits.entries()) {
-            throw ImageLimits.exceeded("the number of files", "" + limits.entries());
+    private void countEntry(int nameLength) {
+        nameCharacterCount += nameLength;
+        if (++entryCount > limits.maxEntries()) {
+            throw ImageLimits.exceededError("the number of files", "" + limits.maxEntries());
         }
-        if (characters > ImageLimits.NAME_CHARACTERS) {
-            throw ImageLimits.exceeded(
-                    "the length of all paths", ImageLimits.size(ImageLimits.NAME_CHARACTERS));
+        if (nameCharacterCount > ImageLimits.MAX_TOTAL_NAME_CHARACTERS) {
+            throw ImageLimits.exceededError(
+                    "the length of all paths",
+                    ImageLimits.formatSize(ImageLimits.MAX_TOTAL_NAME_CHARACTERS));
         }
     }
 
-    private static String text(List<String> path) {
+    private static String formatPath(List<String> path) {
         return "/" + String.join("/", path);
     }
 
@@ -199,7 +202,7 @@ final class RootTree {
                     .children
                     .forEach((name, node) -> {
                         // AUFS keeps the targets of hard links in a directory with this prefix.
-                        if (!node.isOmitted && !name.startsWith(WHITEOUT)) {
+                        if (!node.isOmitted && !name.startsWith(WHITEOUT_PREFIX)) {
                             entries.add(node.entry);
                             directories.add(node);
                         }

@@ -23,13 +23,14 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     Optional<Login> find(ImageReference image) {
-        return files().filter(Files::isRegularFile)
+        return credentialFiles()
+                .filter(Files::isRegularFile)
                 .flatMap(file -> find(image, file).stream())
                 .findFirst();
     }
 
-    private Stream<Path> files() {
-        var home = environment.homes().findFirst();
+    private Stream<Path> credentialFiles() {
+        var home = environment.homeDirectories().findFirst();
         return Stream.of(
                         path("REGISTRY_AUTH_FILE"),
                         path("DOCKER_CONFIG")
@@ -53,7 +54,7 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
                     entry(json.get("credHelpers"), image).orElse(json.get("credsStore")).text();
             return Optional.of(helper)
                     .filter(it -> !it.isEmpty())
-                    .flatMap(it -> ask("docker-credential-" + it, image))
+                    .flatMap(it -> queryHelper("docker-credential-" + it, image))
                     .or(() -> entry(json.get("auths"), image).flatMap(StoredLogins::login));
         } catch (IOException | IllegalArgumentException _) {
             progress.accept(
@@ -66,7 +67,7 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
     /// The most specific entry: Podman's keys can name a part of a registry.
     private static Optional<JsonValue> entry(JsonValue entries, ImageReference image) {
         var name = image.registry() + "/" + image.repository() + "/";
-        return entries.names().stream()
+        return entries.memberNames().stream()
                 .filter(key -> name.startsWith(scope(key) + "/"))
                 .max(Comparator.comparingInt(key -> scope(key).length()))
                 .map(entries::get);
@@ -100,8 +101,8 @@ record StoredLogins(BuildEnvironment environment, Consumer<String> progress) {
     }
 
     /// A helper's output is never shown, because it may hold the secret.
-    private Optional<Login> ask(String helper, ImageReference image) {
-        var program = environment.command(helper);
+    private Optional<Login> queryHelper(String helper, ImageReference image) {
+        var program = environment.findCommand(helper);
         if (program.isEmpty()) {
             progress.accept("note: the credential helper %s is not on the PATH".formatted(helper));
             return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// Reads an untrusted tar stream within limits. All damage is an [ImageException].
 final class TarReader {
 
-    private static final int RECORD = 512;
+    private static final int RECORD_SIZE = 512;
 
     private final String name;
     private final ImageLimits limits;
@@ -34,7 +34,7 @@ final class TarReader {
         this.limits = limits;
         otherBytes = usedBytes;
         meter = new Meter(in);
-        tar = new TarArchiveInputStream(meter, RECORD, StandardCharsets.UTF_8.name());
+        tar = new TarArchiveInputStream(meter, RECORD_SIZE, StandardCharsets.UTF_8.name());
     }
 
     /// Skips the rest of the current entry. After the last one, it reads the stream to its end.
@@ -44,8 +44,8 @@ final class TarReader {
         }
         var entry = header();
         if (entry.isEmpty()) {
-            if (meter.hasHeaderData && meter.position % RECORD != 0) {
-                throw damaged();
+            if (meter.hasHeaderData && meter.position % RECORD_SIZE != 0) {
+                throw damagedError();
             }
             meter.transferTo(OutputStream.nullOutputStream());
         } else if (entry.get().isCheckSumOK()) {
@@ -53,20 +53,20 @@ final class TarReader {
             checkSize(entry.get().getRealSize());
             checkSize(usedBytes() + entry.get().getSize());
         } else {
-            throw damaged();
+            throw damagedError();
         }
         return entry;
     }
 
     private Optional<TarArchiveEntry> header() {
-        meter.headerEnd = meter.position + ImageLimits.HEADER_BYTES;
+        meter.headerEnd = meter.position + ImageLimits.MAX_HEADER_BYTES;
         meter.hasHeaderData = false;
         try {
             return Optional.ofNullable(tar.getNextEntry());
         } catch (ImageException | UncheckedIOException e) {
             throw e;
         } catch (IOException | RuntimeException _) {
-            throw damaged();
+            throw damagedError();
         } finally {
             meter.headerEnd = Long.MAX_VALUE;
         }
@@ -103,10 +103,10 @@ final class TarReader {
     /// Splits a name from an archive into its normalised parts.
     ///
     /// @throws ImageException if it leads out of the archive's root
-    static List<String> parts(String path, String archive) {
-        if (path.length() > ImageLimits.PATH_LENGTH) {
-            throw ImageLimits.exceeded(
-                    "a path in " + archive, ImageLimits.PATH_LENGTH + " characters");
+    static List<String> pathComponents(String path, String archive) {
+        if (path.length() > ImageLimits.MAX_PATH_LENGTH) {
+            throw ImageLimits.exceededError(
+                    "a path in " + archive, ImageLimits.MAX_PATH_LENGTH + " characters");
         }
         var parts = new ArrayList<String>();
         for (var part : path.split("/")) {
@@ -128,7 +128,7 @@ final class TarReader {
         limits.checkBytes(bytes, "the unpacked size");
     }
 
-    private ImageException damaged() {
+    private ImageException damagedError() {
         return ImageException.damaged("%s is truncated, damaged or not a tar archive", name);
     }
 
@@ -159,8 +159,9 @@ final class TarReader {
                 hasHeaderData = target[offset + i] != 0;
             }
             if (position > headerEnd) {
-                throw ImageLimits.exceeded(
-                        "a tar header in " + name, ImageLimits.size(ImageLimits.HEADER_BYTES));
+                throw ImageLimits.exceededError(
+                        "a tar header in " + name,
+                        ImageLimits.formatSize(ImageLimits.MAX_HEADER_BYTES));
             }
             checkSize(usedBytes());
             return count;

@@ -18,17 +18,17 @@ import java.util.stream.Stream;
 /// process.
 final class ToolProcess implements AutoCloseable {
 
-    private static final int MAX_OUTPUT = 1 << 20;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     private final Process process;
-    private final FutureTask<byte[]> errors;
+    private final FutureTask<byte[]> stderr;
 
-    /// @param errors the first line of the standard error
-    record Result(boolean succeeded, byte[] output, String errors) {}
+    /// @param firstErrorLine the first line of the standard error
+    record Result(boolean succeeded, byte[] output, String firstErrorLine) {}
 
     private ToolProcess(Process process) {
         this.process = process;
-        errors = collect(process.getErrorStream());
+        stderr = collect(process.getErrorStream());
     }
 
     static ToolProcess start(
@@ -38,7 +38,7 @@ final class ToolProcess implements AutoCloseable {
         var tool =
                 new ToolProcess(
                         environment
-                                .process(command, Path.of("").toAbsolutePath())
+                                .processBuilder(command, Path.of("").toAbsolutePath())
                                 .redirectErrorStream(false)
                                 .start());
         try (var in = tool.process.getOutputStream()) {
@@ -63,7 +63,7 @@ final class ToolProcess implements AutoCloseable {
             int code = process.onExit().get(timeout.toMillis(), TimeUnit.MILLISECONDS).exitValue();
             var text =
                     new String(
-                            errors.get(timeout.toMillis(), TimeUnit.MILLISECONDS),
+                            stderr.get(timeout.toMillis(), TimeUnit.MILLISECONDS),
                             StandardCharsets.UTF_8);
             return new Result(
                     code == 0,
@@ -80,7 +80,7 @@ final class ToolProcess implements AutoCloseable {
     private static FutureTask<byte[]> collect(InputStream in) {
         var task =
                 new FutureTask<>(() -> {
-                    var start = in.readNBytes(MAX_OUTPUT);
+                    var start = in.readNBytes(MAX_OUTPUT_BYTES);
                     in.transferTo(OutputStream.nullOutputStream());
                     return start;
                 });

@@ -26,7 +26,7 @@ class DistributionRegistryTest {
     private static final String LISTENING = "listening on ";
 
     /// The password is `secret`.
-    private static final String USERS =
+    private static final String HTPASSWD =
             "ann:$2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW\n";
 
     private StoreFixture fixture;
@@ -36,7 +36,7 @@ class DistributionRegistryTest {
     void writeImage(@TempDir Path directory) throws IOException {
         boolean isInstalled =
                 Stream.of("skopeo", "docker-registry")
-                        .allMatch(it -> BuildEnvironment.current().command(it).isPresent());
+                        .allMatch(it -> BuildEnvironment.current().findCommand(it).isPresent());
         Assumptions.assumeTrue(
                 isInstalled || Boolean.getBoolean("servers.required"),
                 "skopeo or docker-registry is not on the PATH");
@@ -97,7 +97,7 @@ class DistributionRegistryTest {
                         """
                                 .formatted(
                                         fixture.root.resolve("storage"),
-                                        fixture.write("users", USERS)));
+                                        fixture.write("users", HTPASSWD)));
         var registry =
                 new ProcessBuilder("docker-registry", "serve", settings.toString())
                         .redirectErrorStream(true)

@@ -17,8 +17,9 @@ import java.nio.file.Path;
 /// Images from an engine, which a script stands in for.
 class EngineImagesTest {
 
-    private final TestImage built = new TestImage().layer(new TestLayer().file("a", "built"));
-    private final TestImage pushed = new TestImage().layer(new TestLayer().file("a", "pushed"));
+    private final TestImage builtImage = new TestImage().layer(new TestLayer().file("a", "built"));
+    private final TestImage pushedImage =
+            new TestImage().layer(new TestLayer().file("a", "pushed"));
     @AutoClose private TestRegistry registry;
     private StoreFixture fixture;
     private String name;
@@ -27,7 +28,7 @@ class EngineImagesTest {
     void pushImage(@TempDir Path directory) throws IOException {
         fixture = new StoreFixture(directory);
         registry = new TestRegistry();
-        name = registry.push("app", "1", pushed);
+        name = registry.push("app", "1", pushedImage);
     }
 
     private void install(String engine, String reference, String id, TestImage image)
@@ -55,8 +56,8 @@ class EngineImagesTest {
         install(
                 "docker",
                 name,
-                idIsOfConfiguration ? built.id() : Digest.of(built.manifest()).text(),
-                built);
+                idIsOfConfiguration ? builtImage.id() : Digest.of(builtImage.manifest()).text(),
+                builtImage);
 
         var first = fixture.resolve(name);
 
@@ -70,9 +71,9 @@ class EngineImagesTest {
 
     @Test
     void aNewBuildIsNoticed() throws IOException {
-        install("docker", name, built.id(), built);
+        install("docker", name, builtImage.id(), builtImage);
         fixture.resolve(name);
-        install("docker", name, built.command("new").id(), built);
+        install("docker", name, builtImage.command("new").id(), builtImage);
 
         assertThat(fixture.resolve(name).config().command()).containsExactly("new");
     }
@@ -83,25 +84,25 @@ class EngineImagesTest {
         assertThat(fixture.store().findLocal(name)).isEmpty();
         assertThat(registry.requests()).isEmpty();
 
-        install("podman", name, new Digest(built.id()).hex(), built);
+        install("podman", name, new Digest(builtImage.id()).hex(), builtImage);
 
-        assertThat(fixture.store().findLocal(name)).map(Image::id).contains(built.id());
+        assertThat(fixture.store().findLocal(name)).map(Image::id).contains(builtImage.id());
     }
 
     @Test
     void aPinComesBeforeTheEngineExceptForABuiltImage() throws IOException {
         fixture.resolve(name);
-        install("docker", name, built.id(), built);
+        install("docker", name, builtImage.id(), builtImage);
 
-        assertThat(fixture.resolve(name).id()).isEqualTo(pushed.id());
-        assertThat(fixture.store().findLocal(name)).map(Image::id).contains(built.id());
+        assertThat(fixture.resolve(name).id()).isEqualTo(pushedImage.id());
+        assertThat(fixture.store().findLocal(name)).map(Image::id).contains(builtImage.id());
     }
 
     @Test
     void aPinnedImageComesFromTheEngineIfItHasThatDigest() throws IOException {
         var digest = registry.digest("app", "1");
         Files.writeString(fixture.lockFile(), "images:\n  " + name + ": " + digest);
-        install("docker", registry.address() + "/app@" + digest, pushed.id(), pushed);
+        install("docker", registry.address() + "/app@" + digest, pushedImage.id(), pushedImage);
 
         assertThat(fixture.resolve(name).digest()).contains(digest);
         assertThat(registry.requests()).isEmpty();
@@ -110,9 +111,9 @@ class EngineImagesTest {
     @Test
     void aPinnedImageIsPulledIfTheEngineHasAnotherPlatform() throws IOException {
         var reference = registry.address() + "/app@" + registry.digest("app", "1");
-        install("docker", reference, built.platform("riscv64", "").id(), built);
+        install("docker", reference, builtImage.platform("riscv64", "").id(), builtImage);
 
-        assertThat(fixture.resolve(reference).id()).isEqualTo(pushed.id());
+        assertThat(fixture.resolve(reference).id()).isEqualTo(pushedImage.id());
     }
 
     @Test
@@ -120,7 +121,7 @@ class EngineImagesTest {
         fixture.install(
                 "docker",
                 "[ $2 = inspect ] && echo %s && exit; printf half; echo 'no space left' >&2; exit 1"
-                        .formatted(built.id()));
+                        .formatted(builtImage.id()));
 
         assertThatThrownBy(() -> fixture.resolve(name))
                 .hasMessageContaining("'docker image save' has failed (no space left)");
@@ -129,7 +130,7 @@ class EngineImagesTest {
 
     @Test
     void anOversizedSaveIsStopped() throws IOException {
-        install("docker", name, built.id(), built);
+        install("docker", name, builtImage.id(), builtImage);
         fixture.limits = new ImageLimits(1024, 10);
 
         assertThatThrownBy(() -> fixture.resolve(name))

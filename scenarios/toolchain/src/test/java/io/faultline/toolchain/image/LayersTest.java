@@ -24,14 +24,14 @@ class LayersTest {
         fixture = new StoreFixture(directory);
     }
 
-    private List<String> flattened(TestLayer... layers) throws IOException {
+    private List<String> flattenedListing(TestLayer... layers) throws IOException {
         return StoreFixture.listing(fixture.load(layers));
     }
 
     @Test
     void entriesAreSortedNormalisedAndHaveTheirParents() throws IOException {
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer()
                                         .directory("./")
                                         .file("./b//c/../é", "1")
@@ -67,7 +67,7 @@ class LayersTest {
                                 Integer.parseInt("4755", 8),
                                 0,
                                 0,
-                                TestLayer.MODIFIED,
+                                TestLayer.MODIFIED_EPOCH_SECONDS,
                                 "0"),
                         new ImageEntry(
                                 "/tmp",
@@ -75,9 +75,9 @@ class LayersTest {
                                 Integer.parseInt("1777", 8),
                                 70,
                                 3_000_000,
-                                TestLayer.MODIFIED,
+                                TestLayer.MODIFIED_EPOCH_SECONDS,
                                 ""));
-        assertThat(Files.getPosixFilePermissions(image.contents().resolve("0")))
+        assertThat(Files.getPosixFilePermissions(image.contentDirectory().resolve("0")))
                 .isEqualTo(PosixFilePermissions.fromString("r-xr-xr-x"));
     }
 
@@ -94,7 +94,7 @@ class LayersTest {
     @Test
     void anUpperEntryReplacesALowerOneButDirectoriesMerge() throws IOException {
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer()
                                         .file("a/old", "")
                                         .file("b/old", "")
@@ -115,7 +115,7 @@ class LayersTest {
     @Test
     void aWhiteoutRemovesOnlyWhatLowerLayersHave() throws IOException {
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer()
                                         .file("a/b/c", "")
                                         .file("d", "old")
@@ -133,7 +133,7 @@ class LayersTest {
     @Test
     void anOpaqueWhiteoutAppliesBeforeItsSiblingsWhereverItIs() throws IOException {
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer()
                                         .file("a/old", "")
                                         .file("a/b/old", "")
@@ -153,13 +153,13 @@ class LayersTest {
                         new TestLayer().hardLink("c", "b").file("a", "new").whiteout("gone"));
 
         assertThat(StoreFixture.listing(image)).containsExactly("/a=new", "/b=old", "/c=old");
-        assertThat(Directories.entries(image.contents())).hasSize(2);
+        assertThat(Directories.entries(image.contentDirectory())).hasSize(2);
     }
 
     @Test
     void aParentThatIsASymbolicLinkIsResolvedInTheImage() throws IOException {
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer()
                                         .file("usr/lib/old", "")
                                         .symlink("lib", "usr/lib")
@@ -188,7 +188,7 @@ class LayersTest {
         var outside = Files.createDirectory(fixture.root.resolve("outside"));
 
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer()
                                         .symlink("link", outside.toString())
                                         .file("link/file", "x")))
@@ -200,7 +200,7 @@ class LayersTest {
     @Test
     void devicesAndFifosAreLeftOutButHideLowerFiles() throws IOException {
         assertThat(
-                        flattened(
+                        flattenedListing(
                                 new TestLayer().file("a", "").file("kept", ""),
                                 new TestLayer().fifo("a").device("b").hardLink("c", "b")))
                 .containsExactly("/kept=");

@@ -45,7 +45,7 @@ class RegistryTest {
 
     private void onLayer(TestRegistry.Interceptor interceptor) {
         registry.intercept(
-                it -> it.getRequestURI().getPath().equals(layerPath) && interceptor.answers(it));
+                it -> it.getRequestURI().getPath().equals(layerPath) && interceptor.tryHandle(it));
     }
 
     private void assertRefused(String reference, String... message) {

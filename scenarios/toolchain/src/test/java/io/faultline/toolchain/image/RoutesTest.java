@@ -31,7 +31,7 @@ class RoutesTest {
         "http://[::1]:1, https://b.example/x"
     })
     void aRedirectMayLeadToHttpsOrFromLoopbackToLoopback(URI server, String location) {
-        assertThat(HttpRequests.follow(server, location)).hasPath("/x");
+        assertThat(HttpRequests.resolveLocation(server, location)).hasPath("/x");
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class RoutesTest {
         "https://a.example, https://b.example/a secret"
     })
     void anyOtherAddressIsRefusedWithoutBeingShown(URI server, String location) {
-        assertThatThrownBy(() -> HttpRequests.follow(server, location))
+        assertThatThrownBy(() -> HttpRequests.resolveLocation(server, location))
                 .hasMessageContaining("not a valid HTTPS URL")
                 .hasMessageNotContaining("secret");
     }

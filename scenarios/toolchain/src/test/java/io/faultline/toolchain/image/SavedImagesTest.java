@@ -220,7 +220,7 @@ class SavedImagesTest {
         var loaded = fixture.load(TestImage.tar(image.dockerFiles()));
 
         assertThat(fixture.cache.open(new Digest(image.id()))).isEqualTo(loaded);
-        assertThatThrownBy(() -> Image.cached("sha256:" + "0".repeat(64)))
+        assertThatThrownBy(() -> Image.openCached("sha256:" + "0".repeat(64)))
                 .isInstanceOf(ImageException.class)
                 .hasMessageContaining("is no longer in");
     }
@@ -229,7 +229,9 @@ class SavedImagesTest {
     @ValueSource(strings = {"index", "contents/0"})
     void aDamagedCacheEntryIsRebuilt(String file) throws IOException {
         var damaged =
-                fixture.load(TestImage.tar(image.dockerFiles())).contents().resolveSibling(file);
+                fixture.load(TestImage.tar(image.dockerFiles()))
+                        .contentDirectory()
+                        .resolveSibling(file);
         var bytes = Files.readAllBytes(damaged);
         Files.delete(damaged);
         Files.write(damaged, Arrays.copyOf(bytes, bytes.length - 1));

@@ -97,7 +97,8 @@ final class StoreFixture {
                                 case FILE ->
                                         "="
                                                 + Files.readString(
-                                                        image.contents().resolve(it.target()));
+                                                        image.contentDirectory()
+                                                                .resolve(it.target()));
                             });
         }
         return lines;

@@ -77,11 +77,11 @@ public final class TestImage {
 
     /// @param ports such as `80/tcp`
     public TestImage exposedPorts(String... ports) {
-        return config("ExposedPorts", set(ports));
+        return config("ExposedPorts", jsonKeySet(ports));
     }
 
     public TestImage volumes(String... paths) {
-        return config("Volumes", set(paths));
+        return config("Volumes", jsonKeySet(paths));
     }
 
     /// @param test such as `CMD-SHELL` and a command
@@ -144,7 +144,7 @@ public final class TestImage {
                         .with("Config", configuration)
                         .with("RepoTags", List.of("app:latest"))
                         .with("Layers", layers);
-        return ("[" + image.line() + "]").getBytes(StandardCharsets.UTF_8);
+        return ("[" + image.toCompactJson() + "]").getBytes(StandardCharsets.UTF_8);
     }
 
     Map<String, byte[]> ociFiles() {
@@ -250,10 +250,10 @@ public final class TestImage {
     }
 
     static byte[] bytes(JsonObject json) {
-        return json.line().getBytes(StandardCharsets.UTF_8);
+        return json.toCompactJson().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static JsonObject set(String... names) {
+    private static JsonObject jsonKeySet(String... names) {
         var set = new JsonObject();
         Stream.of(names).forEach(it -> set.with(it, new JsonObject()));
         return set;

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 public final class TestLayer {
 
     /// The modification time of all entries, in seconds since the epoch.
-    public static final long MODIFIED = 1_700_000_000;
+    public static final long MODIFIED_EPOCH_SECONDS = 1_700_000_000;
 
     private record Item(TarArchiveEntry header, byte[] content) {}
 
@@ -99,7 +99,7 @@ public final class TestLayer {
         var header = new TarArchiveEntry(path, type, true);
         header.setLinkName(target);
         header.setSize(content.length);
-        header.setModTime(FileTime.from(MODIFIED, TimeUnit.SECONDS));
+        header.setModTime(FileTime.from(MODIFIED_EPOCH_SECONDS, TimeUnit.SECONDS));
         items.add(new Item(header, content));
         return this;
     }

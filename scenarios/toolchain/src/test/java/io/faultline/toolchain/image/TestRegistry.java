@@ -28,7 +28,7 @@ public final class TestRegistry implements AutoCloseable {
     /// Answers a request in place of the registry, or returns false.
     @FunctionalInterface
     interface Interceptor {
-        boolean answers(HttpExchange exchange) throws IOException;
+        boolean tryHandle(HttpExchange exchange) throws IOException;
     }
 
     /// @param authorization the header, or empty
@@ -148,7 +148,7 @@ public final class TestRegistry implements AutoCloseable {
         try (exchange) {
             requests.add(new Request(exchange.getRequestURI().toString(), authorization(exchange)));
             for (var interceptor : interceptors) {
-                if (interceptor.answers(exchange)) {
+                if (interceptor.tryHandle(exchange)) {
                     return;
                 }
             }

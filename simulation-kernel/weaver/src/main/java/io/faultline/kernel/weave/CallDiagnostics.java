@@ -36,25 +36,25 @@ import javax.lang.model.util.ElementFilter;
 /// `Kronos.after`, `timer` or `every`, values that `every` reads only once, and try-with-resources
 /// on an entity whose `close()` is an event.
 ///
-/// @param report receives the source position and the message of each warning
-record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, String> report) {
+/// @param reporter receives the source position and the message of each warning
+record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, String> reporter) {
 
-    private static final Set<String> POSTERS =
+    private static final Set<String> POSTING_CLASSES =
             Set.of("io.faultline.kernel.entity.Kronos", "io.faultline.kernel.Simulation");
-    private static final Set<String> POSTING = Set.of("after", "timer", "every");
+    private static final Set<String> POSTING_METHODS = Set.of("after", "timer", "every");
 
     /// JDK packages whose types are assumed immutable, so their methods always return the same
     /// value.
-    private static final Set<String> CONSTANT = Set.of("java.lang.", "java.time.");
+    private static final Set<String> IMMUTABLE_PACKAGES = Set.of("java.lang.", "java.time.");
 
     /// Checks a call if it is one of `after`, `timer` or `every`.
     void checkCall(TreePath path) {
         var call = (MethodInvocationTree) path.getLeaf();
         var name = name(call.getMethodSelect());
-        if (!POSTING.contains(name)
+        if (!POSTING_METHODS.contains(name)
                 || call.getArguments().isEmpty()
                 || !(element(path, call.getMethodSelect()) instanceof ExecutableElement method)
-                || !POSTERS.contains(method.getEnclosingElement().toString())) {
+                || !POSTING_CLASSES.contains(method.getEnclosingElement().toString())) {
             return;
         }
         var code = new TreePath(path, call.getArguments().getLast());
@@ -73,7 +73,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
             if (trees.getTypeMirror(at) instanceof DeclaredType declared
                     && declared.asElement() instanceof TypeElement type
                     && isClosedByAnEvent(type)) {
-                report.accept(
+                reporter.accept(
                         at,
                         "%s.close() is an event, so it is posted at the end of this block and runs"
                                         .formatted(type.getSimpleName())
@@ -106,7 +106,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
     }
 
     /// Whether an element is a non-final field.
-    private static boolean isVariable(Element element) {
+    private static boolean isMutableField(Element element) {
         return element != null
                 && element.getKind() == ElementKind.FIELD
                 && !element.getModifiers().contains(Modifier.FINAL);
@@ -114,10 +114,10 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
 
     /// Reports field assignments in a lambda that is meant to post events, since they run at once.
     private final class Changes extends TreePathScanner<Void, Void> {
-        private final String poster;
+        private final String postingMethod;
 
-        Changes(String poster) {
-            this.poster = poster;
+        Changes(String postingMethod) {
+            this.postingMethod = postingMethod;
         }
 
         @Override
@@ -152,10 +152,10 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
             }
             var element = element(getCurrentPath(), at);
             if (element != null && element.getKind() == ElementKind.FIELD) {
-                report.accept(
+                reporter.accept(
                         getCurrentPath(),
                         "\"%s\" runs immediately and only once: inside Kronos.%s, only event calls"
-                                        .formatted(getCurrentPath().getLeaf(), poster)
+                                        .formatted(getCurrentPath().getLeaf(), postingMethod)
                                 + " are posted for later; move it into an event method and call"
                                 + " that method");
             }
@@ -208,7 +208,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         }
 
         private boolean checkVariable(Tree tree) {
-            boolean isVariable = isVariable(trees.getElement(getCurrentPath()));
+            boolean isVariable = isMutableField(trees.getElement(getCurrentPath()));
             if (isVariable) {
                 warn(tree);
             }
@@ -216,7 +216,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         }
 
         private void warn(Tree tree) {
-            report.accept(
+            reporter.accept(
                     getCurrentPath(),
                     "\"%s\" is read immediately and only once, so every call that Kronos.every repeats uses the same"
                                     .formatted(tree)
@@ -226,7 +226,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         private static boolean isConstant(ExecutableElement method) {
             var type = method.getEnclosingElement();
             return type.getKind() == ElementKind.RECORD
-                    || CONSTANT.stream().anyMatch(type.toString()::startsWith);
+                    || IMMUTABLE_PACKAGES.stream().anyMatch(type.toString()::startsWith);
         }
 
         @Override

@@ -22,7 +22,7 @@ public final class OpenJars {
         }
         var jvm = ProgramThreads.jvm();
         var path = ParseUtil.decode(url.getPath());
-        var real = jvm == null || jvm.folder() == null ? path : jvm.folder().real(path);
+        var real = jvm == null || jvm.fileSystem() == null ? path : jvm.fileSystem().real(path);
         long written = ProgramThreads.outside(() -> new File(real).lastModified());
         return real + " of " + written + " as " + name;
     }

@@ -30,31 +30,31 @@ final class AccessWidener {
     private final InstalledJdk jdk;
 
     /// The members to widen in each class, as name and descriptor.
-    private final Map<String, Set<String>> members = new HashMap<>();
+    private final Map<String, Set<String>> membersToWiden = new HashMap<>();
 
-    private final Set<String> extended = new HashSet<>();
+    private final Set<String> extendedClasses = new HashSet<>();
     private final Set<String> missing = new TreeSet<>();
 
     /// The name prefix of the fields that are added to JDK classes to hold Faultline's state.
-    private static final String NEW_FIELD = "faultline";
+    private static final String NEW_FIELD_PREFIX = "faultline";
 
-    private final Map<String, Map<String, FieldRefEntry>> fields = new HashMap<>();
+    private final Map<String, Map<String, FieldRefEntry>> fieldsToAdd = new HashMap<>();
 
     AccessWidener(InstalledJdk jdk, Map<String, byte[]> added) {
         this.jdk = jdk;
-        added.forEach((name, bytes) -> need(ClassFile.of().parse(bytes), added));
+        added.forEach((name, bytes) -> collectReferences(ClassFile.of().parse(bytes), added));
     }
 
-    private void need(ClassModel type, Map<String, byte[]> added) {
-        type.superclass().ifPresent(it -> extended.add(it.asInternalName()));
+    private void collectReferences(ClassModel type, Map<String, byte[]> added) {
+        type.superclass().ifPresent(it -> extendedClasses.add(it.asInternalName()));
         for (var entry : type.constantPool()) {
             if (entry instanceof MemberRefEntry member) {
-                need(member, added);
+                collectReferences(member, added);
             }
         }
     }
 
-    private void need(MemberRefEntry member, Map<String, byte[]> added) {
+    private void collectReferences(MemberRefEntry member, Map<String, byte[]> added) {
         var owner = Optional.of(member.owner().asInternalName());
         while (owner.isPresent() && added.containsKey(owner.get())) {
             var type = ClassFile.of().parse(added.get(owner.get()));
@@ -67,16 +67,18 @@ final class AccessWidener {
             return;
         }
         if (member instanceof FieldRefEntry field
-                && field.name().stringValue().startsWith(NEW_FIELD)) {
-            fields.computeIfAbsent(owner.get(), _ -> new TreeMap<>())
+                && field.name().stringValue().startsWith(NEW_FIELD_PREFIX)) {
+            fieldsToAdd
+                    .computeIfAbsent(owner.get(), _ -> new TreeMap<>())
                     .put(field.name().stringValue(), field);
-            members.computeIfAbsent(owner.get(), _ -> new HashSet<>());
+            membersToWiden.computeIfAbsent(owner.get(), _ -> new HashSet<>());
             return;
         }
         var first = jdk.find(owner.get());
         for (var type = first; type.isPresent(); ) {
             if (declares(type.get(), member)) {
-                members.computeIfAbsent(
+                membersToWiden
+                        .computeIfAbsent(
                                 type.get().thisClass().asInternalName(), _ -> new HashSet<>())
                         .add(key(member));
                 return;
@@ -99,17 +101,17 @@ final class AccessWidener {
 
     private static boolean declares(ClassModel type, MemberRefEntry member) {
         return member instanceof FieldRefEntry
-                ? type.fields().stream().anyMatch(it -> isMeant(member, it))
-                : type.methods().stream().anyMatch(it -> isMeant(member, it));
+                ? type.fields().stream().anyMatch(it -> refersTo(member, it))
+                : type.methods().stream().anyMatch(it -> refersTo(member, it));
     }
 
-    private static boolean isMeant(MemberRefEntry member, FieldModel field) {
+    private static boolean refersTo(MemberRefEntry member, FieldModel field) {
         return field.fieldName().equals(member.name())
                 || field.fieldName().equalsString(member.name().stringValue())
                         && field.fieldType().equalsString(member.type().stringValue());
     }
 
-    private static boolean isMeant(MemberRefEntry member, MethodModel method) {
+    private static boolean refersTo(MemberRefEntry member, MethodModel method) {
         return method.methodName().equalsString(member.name().stringValue())
                 && method.methodType().equalsString(member.type().stringValue());
     }
@@ -121,7 +123,7 @@ final class AccessWidener {
 
     /// The internal names of the classes that have to be opened.
     Set<String> classes() {
-        return members.keySet();
+        return membersToWiden.keySet();
     }
 
     /// Returns a JDK class with the needed members widened and the new fields added.
@@ -129,7 +131,7 @@ final class AccessWidener {
         var name = type.thisClass().asInternalName();
         var more =
                 ClassTransform.endHandler(to -> {
-                    for (var field : fields.getOrDefault(name, Map.of()).values()) {
+                    for (var field : fieldsToAdd.getOrDefault(name, Map.of()).values()) {
                         to.withField(field.name(), field.type(), it -> it.withFlags(0));
                     }
                 });
@@ -138,8 +140,8 @@ final class AccessWidener {
                         open(
                                 to,
                                 element,
-                                extended.contains(name),
-                                members.getOrDefault(name, Set.of()));
+                                extendedClasses.contains(name),
+                                membersToWiden.getOrDefault(name, Set.of()));
         return ClassFile.of().parse(ClassFile.of().transformClass(type, opening.andThen(more)));
     }
 
@@ -156,7 +158,7 @@ final class AccessWidener {
                             field,
                             (f, e) -> {
                                 if (e instanceof AccessFlags flags) {
-                                    f.withFlags(opened(flags));
+                                    f.withFlags(widenedFlags(flags));
                                 } else {
                                     f.with(e);
                                 }
@@ -169,7 +171,7 @@ final class AccessWidener {
                             method,
                             (m, e) -> {
                                 if (e instanceof AccessFlags flags) {
-                                    m.withFlags(visible(flags.flagsMask()));
+                                    m.withFlags(withoutPrivate(flags.flagsMask()));
                                 } else {
                                     m.with(e);
                                 }
@@ -178,13 +180,13 @@ final class AccessWidener {
         }
     }
 
-    private static int opened(AccessFlags flags) {
-        int visible = visible(flags.flagsMask());
+    private static int widenedFlags(AccessFlags flags) {
+        int visible = withoutPrivate(flags.flagsMask());
         return flags.has(AccessFlag.STATIC) ? visible : visible & ~ClassFile.ACC_FINAL;
     }
 
     /// Removes `private`, which leaves package access.
-    private static int visible(int flags) {
+    private static int withoutPrivate(int flags) {
         return (flags & ClassFile.ACC_PUBLIC) != 0 ? flags : flags & ~ClassFile.ACC_PRIVATE;
     }
 }

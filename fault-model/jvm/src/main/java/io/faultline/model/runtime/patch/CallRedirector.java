@@ -48,94 +48,99 @@ public final class CallRedirector {
 
     private static final String CONSTRUCTOR = "<init>";
     private static final String HASH_CODE = "hashCode";
-    private static final MethodTypeDesc HASH_OF_OBJECT =
+    private static final MethodTypeDesc IDENTITY_HASH_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Object);
     private static final Pattern HASHED_BY_VALUE =
             Pattern.compile("Ljava/(lang/String|util/(List|Set|Map|Map\\$Entry));");
 
     /// Drops stack maps: only the verifier needs them, and it is off for the JDK and for programs.
-    private static final ClassFile CLASSES =
+    private static final ClassFile CLASS_FILE =
             ClassFile.of(
                     ClassFile.StackMapsOption.DROP_STACK_MAPS,
                     ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
 
     private static final ClassDesc TIME_SLICE = ClassDesc.of("io.faultline.jdk.TimeSlice");
     private static final ClassDesc REFUSAL = ClassDesc.of("io.faultline.jdk.Refusal");
-    private static final ClassDesc PROGRAMS = ClassDesc.of("java.lang.ProgramThreads");
+    private static final ClassDesc PROGRAM_THREADS = ClassDesc.of("java.lang.ProgramThreads");
     private static final ClassDesc PROGRAM_CLASSES = ClassDesc.of("java.lang.ProgramClasses");
-    private static final ClassDesc MEMBERS = ClassDesc.of("java.lang.invoke.MemberResolution");
+    private static final ClassDesc MEMBER_RESOLUTION =
+            ClassDesc.of("java.lang.invoke.MemberResolution");
     private static final ClassDesc SYSTEM = ClassDesc.of("java.lang.System");
-    private static final MethodTypeDesc OF_CLASS =
+    private static final MethodTypeDesc INHERITS_HASH_CODE_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Class);
-    private static final MethodTypeDesc DECLARER =
+    private static final MethodTypeDesc DECLARER_LOOKUP_TYPE =
             MethodTypeDesc.of(
                     ConstantDescs.CD_Class,
                     ConstantDescs.CD_Class,
                     ConstantDescs.CD_String,
                     ConstantDescs.CD_String);
-    private static final MethodTypeDesc IS_HERE = MethodTypeDesc.of(ConstantDescs.CD_boolean);
-    private static final MethodTypeDesc CHECK =
+    private static final MethodTypeDesc IN_PROGRAM_TEST_TYPE =
+            MethodTypeDesc.of(ConstantDescs.CD_boolean);
+    private static final MethodTypeDesc REFUSAL_CHECK_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
 
     private final Replacements replacements;
     private final NativeMethods natives;
-    private final boolean isInterruptible;
-    private final BiPredicate<CodeBuilder, InvokeInstruction> more;
-    private final Set<Replacement> used = new HashSet<>();
+    private final boolean isPreemptible;
+    private final BiPredicate<CodeBuilder, InvokeInstruction> extraCallRewriter;
+    private final Set<Replacement> usedReplacements = new HashSet<>();
 
     /// @param natives classifies the JDK's native methods
-    /// @param isInterruptible whether to insert preemption points into application code
-    /// @param more an additional rewrite of calls, which returns true if it has handled one
+    /// @param isPreemptible whether to insert preemption points into application code
+    /// @param extraCallRewriter an additional rewrite of calls, which returns true if it has
+    ///   handled one
     public CallRedirector(
             Replacements replacements,
             NativeMethods natives,
-            boolean isInterruptible,
-            BiPredicate<CodeBuilder, InvokeInstruction> more) {
+            boolean isPreemptible,
+            BiPredicate<CodeBuilder, InvokeInstruction> extraCallRewriter) {
         this.replacements = replacements;
         this.natives = natives;
-        this.isInterruptible = isInterruptible;
-        this.more = more;
+        this.isPreemptible = isPreemptible;
+        this.extraCallRewriter = extraCallRewriter;
     }
 
     /// The replacements that have been applied at least once.
-    Set<Replacement> used() {
-        return used;
+    Set<Replacement> usedReplacements() {
+        return usedReplacements;
     }
 
     /// Returns the rewritten class; empty if nothing in it is replaced.
     ///
-    /// @param caller the full name of the class, or [Replacements#PROGRAMS]
+    /// @param caller the full name of the class, or [Replacements#APPLICATION_CALLER]
     public Optional<byte[]> apply(ClassModel type, String caller) {
-        boolean isProgram = caller.equals(Replacements.PROGRAMS);
+        boolean isProgram = caller.equals(Replacements.APPLICATION_CALLER);
         if (!isProgram
-                && !isConcerned(type)
-                && !InitialiserHooks.isBusy(type)
+                && !referencesReplacedMember(type)
+                && !InitialiserHooks.needsHooks(type)
                 && !CollectionHooks.appliesTo(type)) {
             return Optional.empty();
         }
         var change = new Change(caller);
         var changed =
-                CLASSES.transformClass(
+                CLASS_FILE.transformClass(
                         type,
                         (to, element) -> {
                             if (element instanceof MethodModel method && isProgram) {
-                                ProgramMethods.transform(to, method, change.ofProgram(method));
+                                ProgramMethods.transform(
+                                        to, method, change.programTransform(method));
                             } else if (element instanceof MethodModel method) {
                                 to.transformMethod(
                                         method,
-                                        MethodTransform.transformingCode(change.ofJdk(method)));
+                                        MethodTransform.transformingCode(
+                                                change.jdkTransform(method)));
                             } else {
                                 change.replaceSuperclass(to, element);
                             }
                         });
-        return isProgram || change.isAny ? Optional.of(changed) : Optional.empty();
+        return isProgram || change.hasChanged ? Optional.of(changed) : Optional.empty();
     }
 
     /// Whether the constant pool refers to anything that has a replacement.
-    private boolean isConcerned(ClassModel type) {
+    private boolean referencesReplacedMember(ClassModel type) {
         for (var entry : type.constantPool()) {
             if (entry instanceof MemberRefEntry member
-                            && (replacements.concern(
+                            && (replacements.hasReplacement(
                                             member.owner().asInternalName(),
                                             member.name().stringValue())
                                     || natives.isUnknown(
@@ -146,7 +151,7 @@ public final class CallRedirector {
                     || entry instanceof FieldRefEntry field
                             && replacements.statics().contains(field)
                     || entry instanceof ClassEntry named
-                            && replacements.concern(named.asInternalName())) {
+                            && replacements.hasReplacement(named.asInternalName())) {
                 return true;
             }
         }
@@ -156,55 +161,55 @@ public final class CallRedirector {
     /// The rewriting of one class.
     private final class Change {
         private final String caller;
-        private boolean isAny;
+        private boolean hasChanged;
 
         Change(String caller) {
             this.caller = caller;
         }
 
         /// Returns the redirections and scheduling points for a method of a program.
-        private CodeTransform ofProgram(MethodModel method) {
+        private CodeTransform programTransform(MethodModel method) {
             CodeTransform calls = this::replace;
-            if (isInterruptible && PreemptionHooks.appliesTo(method)) {
+            if (isPreemptible && PreemptionHooks.appliesTo(method)) {
                 calls = CodeTransform.ofStateful(() -> new PreemptionHooks(method)).andThen(calls);
             }
-            return calls.andThen(CodeTransform.ofStateful(this::loops))
-                    .andThen(this::replaceOwnField);
+            return calls.andThen(CodeTransform.ofStateful(this::backwardBranchHooks))
+                    .andThen(this::redirectPerProcessField);
         }
 
         /// Returns the redirections for a method of the JDK.
-        private CodeTransform ofJdk(MethodModel method) {
+        private CodeTransform jdkTransform(MethodModel method) {
             CodeTransform calls = this::replace;
             if (CollectionHooks.appliesTo(method)) {
-                isAny = true;
+                hasChanged = true;
                 calls = calls.andThen(new CollectionHooks(method));
             }
-            if (!InitialiserHooks.is(method)) {
-                return calls.andThen(this::replaceOwnField);
+            if (!InitialiserHooks.isStaticInitialiser(method)) {
+                return calls.andThen(this::redirectPerProcessField);
             }
             // A JDK initialiser sets the JVM's own fields, so those accesses are not redirected.
-            isAny |= InitialiserHooks.isBusy(method);
-            return InitialiserHooks.isBusy(method)
-                    ? calls.andThen(InitialiserHooks.bracket(method))
+            hasChanged |= InitialiserHooks.needsHooks(method);
+            return InitialiserHooks.needsHooks(method)
+                    ? calls.andThen(InitialiserHooks.wrapInHooks(method))
                     : calls;
         }
 
         private boolean isProgram() {
-            return caller.equals(Replacements.PROGRAMS);
+            return caller.equals(Replacements.APPLICATION_CALLER);
         }
 
-        private Replacement use(Replacement replacement) {
-            used.add(replacement);
-            isAny = true;
+        private Replacement markUsed(Replacement replacement) {
+            usedReplacements.add(replacement);
+            hasChanged = true;
             return replacement;
         }
 
         /// Redirects accesses to the static fields of which each program has a private copy.
-        private void replaceOwnField(CodeBuilder to, CodeElement element) {
+        private void redirectPerProcessField(CodeBuilder to, CodeElement element) {
             if (element instanceof FieldInstruction access
                     && (access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC)
                     && replacements.statics().contains(access.field())) {
-                isAny = true;
+                hasChanged = true;
                 replacements.statics().redirect(to, access);
             } else {
                 to.with(element);
@@ -212,7 +217,7 @@ public final class CallRedirector {
         }
 
         /// Inserts a call of [io.faultline.jdk.TimeSlice] before each backward branch.
-        private CodeTransform loops() {
+        private CodeTransform backwardBranchHooks() {
             var passed = new HashSet<Label>();
             return (to, element) -> {
                 if (element instanceof LabelTarget target) {
@@ -220,7 +225,7 @@ public final class CallRedirector {
                 } else if (element instanceof BranchInstruction branch
                         && passed.contains(branch.target())) {
                     to.invokestatic(TIME_SLICE, "point", ConstantDescs.MTD_void);
-                    isAny = true;
+                    hasChanged = true;
                 }
                 to.with(element);
             };
@@ -229,7 +234,7 @@ public final class CallRedirector {
         private void replaceSuperclass(ClassBuilder to, ClassElement element) {
             var other =
                     element instanceof Superclass parent
-                            ? ofClass(parent.superclassEntry().asSymbol())
+                            ? classReplacement(parent.superclassEntry().asSymbol())
                             : Optional.<ClassDesc>empty();
             if (other.isPresent()) {
                 to.withSuperclass(other.get());
@@ -238,18 +243,19 @@ public final class CallRedirector {
             }
         }
 
-        private Optional<ClassDesc> ofClass(ClassDesc type) {
+        private Optional<ClassDesc> classReplacement(ClassDesc type) {
             return type.isArray()
                     ? Optional.empty()
                     : replacements
-                            .ofClass(caller, Replacements.internal(type))
-                            .map(it -> use(it).owner());
+                            .classReplacement(caller, Replacements.internalName(type))
+                            .map(it -> markUsed(it).owner());
         }
 
         private void replace(CodeBuilder to, CodeElement element) {
             boolean isDone =
                     switch (element) {
-                        case InvokeInstruction call when more.test(to, call) -> isAny = true;
+                        case InvokeInstruction call when extraCallRewriter.test(to, call) ->
+                                hasChanged = true;
                         case InvokeInstruction call -> replaceCall(to, call);
                         case FieldInstruction access when access.opcode() == Opcode.GETSTATIC ->
                                 call(
@@ -259,7 +265,7 @@ public final class CallRedirector {
                                         access.name().stringValue(),
                                         MethodTypeDesc.of(access.typeSymbol()));
                         case NewObjectInstruction made -> {
-                            var other = ofClass(made.className().asSymbol());
+                            var other = classReplacement(made.className().asSymbol());
                             other.ifPresent(to::new_);
                             yield other.isPresent();
                         }
@@ -277,7 +283,7 @@ public final class CallRedirector {
             var owner = call.owner().asSymbol();
             var type = call.typeSymbol();
             if (call.name().equalsString(CONSTRUCTOR)) {
-                var other = ofClass(owner);
+                var other = classReplacement(owner);
                 other.ifPresent(it -> to.invokespecial(it, CONSTRUCTOR, type));
                 return other.isPresent();
             }
@@ -285,20 +291,20 @@ public final class CallRedirector {
                 return replaceHashCode(to, call);
             }
             boolean isReplaced =
-                    callAs(to, call, owner) || isProgram() && replaceInherited(to, call);
+                    redirectAsOwner(to, call, owner) || isProgram() && replaceInherited(to, call);
             var name = call.owner().asInternalName();
             if (isReplaced || !natives.isUnknown(name, call.name().stringValue())) {
                 return isReplaced;
             }
-            isAny = true;
+            hasChanged = true;
             if (NativeMethods.isMeasuring(name, call.name().stringValue())
                     && (type.returnType().isPrimitive())) {
-                to.invokestatic(PROGRAMS, "isHere", IS_HERE);
+                to.invokestatic(PROGRAM_THREADS, "isHere", IN_PROGRAM_TEST_TYPE);
                 to.ifThenElse(here -> returnZero(here, call), outside -> outside.with(call));
                 return true;
             }
             to.loadConstant(name.replace('/', '.') + "." + call.name());
-            to.invokestatic(REFUSAL, "unlessOutside", CHECK);
+            to.invokestatic(REFUSAL, "unlessOutside", REFUSAL_CHECK_TYPE);
             return false;
         }
 
@@ -309,7 +315,7 @@ public final class CallRedirector {
         private boolean replaceHashCode(CodeBuilder to, InvokeInstruction call) {
             var owner = call.owner().asSymbol();
             if (call.opcode() != Opcode.INVOKESPECIAL) {
-                return callAs(
+                return redirectAsOwner(
                         to,
                         call,
                         mayInheritHashCode(owner, call.isInterface())
@@ -317,16 +323,18 @@ public final class CallRedirector {
                                 : owner);
             }
             // For `super.hashCode()`, javac names Object; other compilers name the superclass.
-            var identity = ofMember(SYSTEM, "identityHashCode", HASH_OF_OBJECT).orElseThrow();
+            var identity =
+                    memberReplacement(SYSTEM, "identityHashCode", IDENTITY_HASH_TYPE).orElseThrow();
             if (owner.equals(ConstantDescs.CD_Object)) {
-                call(to, identity, HASH_OF_OBJECT);
+                call(to, identity, IDENTITY_HASH_TYPE);
                 return true;
             }
             if (!isProgram() || call.isInterface()) {
                 return false;
             }
-            to.ldc(call.owner()).invokestatic(PROGRAM_CLASSES, "inheritsHashCode", OF_CLASS);
-            to.ifThenElse(it -> call(it, identity, HASH_OF_OBJECT), it -> it.with(call));
+            to.ldc(call.owner())
+                    .invokestatic(PROGRAM_CLASSES, "inheritsHashCode", INHERITS_HASH_CODE_TYPE);
+            to.ifThenElse(it -> call(it, identity, IDENTITY_HASH_TYPE), it -> it.with(call));
             return true;
         }
 
@@ -345,10 +353,11 @@ public final class CallRedirector {
             var type = call.typeSymbol();
             var declarer = replacements.inheritedFrom(name, type, isStatic).orElse(null);
             if (declarer == null || !isStatic) {
-                return declarer != null && callAs(to, call, declarer);
+                return declarer != null && redirectAsOwner(to, call, declarer);
             }
             to.ldc(call.owner()).ldc(call.name().stringValue()).ldc(call.type().stringValue());
-            to.invokestatic(MEMBERS, "declarerOfStatic", DECLARER).ldc(declarer);
+            to.invokestatic(MEMBER_RESOLUTION, "declarerOfStatic", DECLARER_LOOKUP_TYPE)
+                    .ldc(declarer);
             to.ifThenElse(
                     Opcode.IF_ACMPEQ,
                     it -> call(it, call, declarer, name, type),
@@ -358,14 +367,14 @@ public final class CallRedirector {
 
         /// Redirects a call as if it named another class. In a program, a receiver that is null or
         /// of an unrelated class gets the original call, and so the JVM's own exception.
-        private boolean callAs(CodeBuilder to, InvokeInstruction call, ClassDesc owner) {
+        private boolean redirectAsOwner(CodeBuilder to, InvokeInstruction call, ClassDesc owner) {
             var name = call.name().stringValue();
             if (call.opcode() == Opcode.INVOKESTATIC) {
                 return call(to, call, owner, name, call.typeSymbol());
             }
             var type = call.typeSymbol().insertParameterTypes(0, owner);
             if (isProgram()
-                    && ofMember(owner, name, type).isPresent()
+                    && memberReplacement(owner, name, type).isPresent()
                     && PreemptionHooks.copyReceiver(to, call.typeSymbol())) {
                 to.instanceOf(owner)
                         .ifThenElse(it -> call(it, call, owner, name, type), it -> it.with(call));
@@ -402,10 +411,10 @@ public final class CallRedirector {
                 ClassDesc owner,
                 String member,
                 MethodTypeDesc type) {
-            var other = ofMember(owner, member, type);
+            var other = memberReplacement(owner, member, type);
             other.ifPresent(it -> {
                 if (it.forPrograms()) {
-                    to.invokestatic(PROGRAMS, "isHere", IS_HERE);
+                    to.invokestatic(PROGRAM_THREADS, "isHere", IN_PROGRAM_TEST_TYPE);
                     to.ifThenElse(here -> call(here, it, type), there -> there.with(original));
                 } else {
                     call(to, it, type);
@@ -421,13 +430,13 @@ public final class CallRedirector {
             }
         }
 
-        private Optional<Replacement> ofMember(
+        private Optional<Replacement> memberReplacement(
                 ClassDesc owner, String member, MethodTypeDesc type) {
             return owner.isArray()
                     ? Optional.empty()
                     : replacements
-                            .of(caller, Replacements.internal(owner), member, type)
-                            .map(this::use);
+                            .of(caller, Replacements.internalName(owner), member, type)
+                            .map(this::markUsed);
         }
 
         /// Redirects method references such as `System::nanoTime` and `Thread::new`.
@@ -450,15 +459,16 @@ public final class CallRedirector {
             return true;
         }
 
-        private Optional<Replacement> ofHandle(DirectMethodHandleDesc handle) {
+        private Optional<Replacement> handleReplacement(DirectMethodHandleDesc handle) {
             var type = MethodTypeDesc.ofDescriptor(handle.lookupDescriptor());
             boolean hasReceiver = !type.equals(handle.invocationType());
             return hasReceiver
                             && handle.methodName().equals(HASH_CODE)
                             && type.parameterCount() == 0
                             && mayInheritHashCode(handle.owner(), handle.isOwnerInterface())
-                    ? ofMember(ConstantDescs.CD_Object, HASH_CODE, HASH_OF_OBJECT)
-                    : ofMember(handle.owner(), handle.methodName(), handle.invocationType());
+                    ? memberReplacement(ConstantDescs.CD_Object, HASH_CODE, IDENTITY_HASH_TYPE)
+                    : memberReplacement(
+                            handle.owner(), handle.methodName(), handle.invocationType());
         }
 
         private ConstantDesc replaceHandle(ConstantDesc argument) {
@@ -467,13 +477,13 @@ public final class CallRedirector {
             }
             return switch (handle.kind()) {
                 case CONSTRUCTOR ->
-                        ofClass(handle.owner())
+                        classReplacement(handle.owner())
                                 .<ConstantDesc>map(it ->
                                         MethodHandleDesc.ofConstructor(
                                                 it, handle.invocationType().parameterArray()))
                                 .orElse(handle);
                 case STATIC, INTERFACE_STATIC, VIRTUAL, INTERFACE_VIRTUAL ->
-                        ofHandle(handle)
+                        handleReplacement(handle)
                                 .<ConstantDesc>map(it ->
                                         MethodHandleDesc.ofMethod(
                                                 DirectMethodHandleDesc.Kind.STATIC,

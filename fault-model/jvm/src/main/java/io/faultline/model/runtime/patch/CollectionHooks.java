@@ -21,7 +21,7 @@ import java.util.Set;
 /// a lost update, and for another thread to see a half-finished change.
 final class CollectionHooks implements CodeTransform {
 
-    private static final MethodTypeDesc INSIDE =
+    private static final MethodTypeDesc HOOK_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
 
     private static final Set<String> COLLECTIONS =
@@ -37,19 +37,19 @@ final class CollectionHooks implements CodeTransform {
                     "java/util/TreeMap");
 
     /// These keep intermediate results in a helper object, so reads are points too.
-    private static final Set<String> FORMATS =
+    private static final Set<String> FORMAT_CLASSES =
             Set.of("java/text/DecimalFormat", "java/text/SimpleDateFormat");
 
     private final boolean includesReads;
 
     CollectionHooks(MethodModel method) {
         includesReads =
-                FORMATS.contains(method.parent().orElseThrow().thisClass().asInternalName());
+                FORMAT_CLASSES.contains(method.parent().orElseThrow().thisClass().asInternalName());
     }
 
     static boolean appliesTo(ClassModel type) {
         var name = type.thisClass().asInternalName();
-        return COLLECTIONS.contains(name) || FORMATS.contains(name);
+        return COLLECTIONS.contains(name) || FORMAT_CLASSES.contains(name);
     }
 
     static boolean appliesTo(MethodModel method) {
@@ -64,7 +64,7 @@ final class CollectionHooks implements CodeTransform {
                 || element instanceof FieldInstruction access
                         && (access.opcode() == Opcode.PUTFIELD
                                 || includesReads && access.opcode() == Opcode.GETFIELD)) {
-            to.aload(0).invokestatic(PreemptionHooks.POINTS, "inside", INSIDE);
+            to.aload(0).invokestatic(PreemptionHooks.PREEMPTION_POINTS, "inside", HOOK_TYPE);
         }
         to.with(element);
     }

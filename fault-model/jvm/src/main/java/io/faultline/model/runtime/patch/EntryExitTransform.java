@@ -15,7 +15,7 @@ final class EntryExitTransform implements CodeTransform {
     private final TypeKind kind;
     private final Consumer<CodeBuilder> enter;
     private final Consumer<CodeBuilder> exit;
-    private final Consumer<CodeBuilder> thrown;
+    private final Consumer<CodeBuilder> onException;
     private int slot;
     private Label begin;
 
@@ -23,8 +23,8 @@ final class EntryExitTransform implements CodeTransform {
             TypeKind kind,
             Consumer<CodeBuilder> enter,
             Consumer<CodeBuilder> exit,
-            Consumer<CodeBuilder> thrown) {
-        this.thrown = thrown;
+            Consumer<CodeBuilder> onException) {
+        this.onException = onException;
         this.kind = kind;
         this.enter = enter;
         this.exit = exit;
@@ -65,7 +65,7 @@ final class EntryExitTransform implements CodeTransform {
     public void atEnd(CodeBuilder to) {
         var end = to.newBoundLabel();
         to.exceptionCatchAll(begin, end, end);
-        thrown.accept(to);
+        onException.accept(to);
         exit.accept(to.loadLocal(kind, slot));
         to.athrow();
     }

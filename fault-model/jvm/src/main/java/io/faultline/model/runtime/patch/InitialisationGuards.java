@@ -57,16 +57,18 @@ import java.util.stream.Collectors;
 /// reflection and stack traces show the original class.
 public final class InitialisationGuards {
 
-    private static final ClassFile CLASSES =
+    private static final ClassFile CLASS_FILE =
             ClassFile.of(
                     ClassFile.StackMapsOption.DROP_STACK_MAPS,
                     ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
 
     private static final ClassDesc GUARDS = ClassDesc.of("java.lang.ClassGuards");
-    private static final MethodTypeDesc OF_CLASS = MethodTypeDesc.of(CD_void, CD_Class);
-    private static final MethodTypeDesc OF_MEMBER = MethodTypeDesc.of(CD_void, CD_Class, CD_String);
-    private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(CD_void, CD_Object);
-    private static final MethodTypeDesc IS_DUE = MethodTypeDesc.of(CD_boolean, CD_Class);
+    private static final MethodTypeDesc CLASS_GUARD_TYPE = MethodTypeDesc.of(CD_void, CD_Class);
+    private static final MethodTypeDesc MEMBER_GUARD_TYPE =
+            MethodTypeDesc.of(CD_void, CD_Class, CD_String);
+    private static final MethodTypeDesc LAMBDA_HOOK_TYPE = MethodTypeDesc.of(CD_void, CD_Object);
+    private static final MethodTypeDesc IS_INITIALISER_DUE_TYPE =
+            MethodTypeDesc.of(CD_boolean, CD_Class);
 
     private static final Set<String> JDK_PACKAGES =
             ModuleLayer.boot().modules().stream()
@@ -90,7 +92,7 @@ public final class InitialisationGuards {
             }
         }
         for (var method : type.methods()) {
-            if (InitialiserHooks.is(method)) {
+            if (InitialiserHooks.isStaticInitialiser(method)) {
                 hasInitialiser = true;
             } else if (method.flags().has(AccessFlag.STATIC)) {
                 members.add(method.methodName().stringValue() + method.methodType().stringValue());
@@ -107,13 +109,13 @@ public final class InitialisationGuards {
     public static Optional<GuardedFile> addTo(
             byte[] bytes, BiFunction<byte[], UnaryOperator<byte[]>, byte[]> cache) {
         try {
-            var type = CLASSES.parse(bytes);
+            var type = CLASS_FILE.parse(bytes);
             long names =
                     type.fields().stream()
                             .map(it -> it.fieldName().stringValue())
                             .distinct()
                             .count();
-            return isOfJdk(type.thisClass()) || names < type.fields().size()
+            return isJdkClass(type.thisClass()) || names < type.fields().size()
                     ? Optional.empty()
                     : Optional.of(new InitialisationGuards(type).guarded(bytes, cache));
         } catch (IllegalArgumentException _) {
@@ -127,14 +129,16 @@ public final class InitialisationGuards {
                 type.thisClass().asInternalName().replace('/', '.'),
                 cache.apply(
                         bytes,
-                        _ -> CLASSES.transformClass(JumpTargets.foundIn(type), this::transform)),
+                        _ ->
+                                CLASS_FILE.transformClass(
+                                        JumpTargets.withLabels(type), this::transform)),
                 hasInitialiser,
                 hasInstanceCode && type.flags().has(AccessFlag.INTERFACE),
                 List.copyOf(fields),
                 members);
     }
 
-    static boolean isOfJdk(ClassEntry type) {
+    static boolean isJdkClass(ClassEntry type) {
         var name = type.asInternalName();
         return JDK_PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
     }
@@ -172,7 +176,7 @@ public final class InitialisationGuards {
         private final boolean guardsOwnClass;
 
         Code(MethodModel method) {
-            isInitialiser = InitialiserHooks.is(method);
+            isInitialiser = InitialiserHooks.isStaticInitialiser(method);
             guardsOwnClass =
                     hasInitialiser && !isInitialiser && !method.flags().has(AccessFlag.STATIC);
         }
@@ -180,7 +184,8 @@ public final class InitialisationGuards {
         @Override
         public void atStart(CodeBuilder to) {
             if (isInitialiser) {
-                to.ldc(type.thisClass()).invokestatic(GUARDS, "isInitialiserDue", IS_DUE);
+                to.ldc(type.thisClass())
+                        .invokestatic(GUARDS, "isInitialiserDue", IS_INITIALISER_DUE_TYPE);
                 to.ifThen(Opcode.IFEQ, CodeBuilder::return_);
             }
         }
@@ -195,7 +200,7 @@ public final class InitialisationGuards {
                         guard(to, access.field());
                 case InvokeInstruction call when call.opcode() == Opcode.INVOKESTATIC ->
                         guard(to, call.method());
-                case LoadConstantInstruction load when keepsState(load.constantEntry()) ->
+                case LoadConstantInstruction load when isCachedByJvm(load.constantEntry()) ->
                         retire(to);
                 case InvokeDynamicInstruction call -> {
                     link(to, call);
@@ -207,27 +212,27 @@ public final class InitialisationGuards {
         }
 
         private void guard(CodeBuilder to, ClassEntry used) {
-            if (!isOfJdk(used) && (guardsOwnClass || !used.equals(type.thisClass()))) {
-                to.ldc(used).invokestatic(GUARDS, "use", OF_CLASS);
+            if (!isJdkClass(used) && (guardsOwnClass || !used.equals(type.thisClass()))) {
+                to.ldc(used).invokestatic(GUARDS, "use", CLASS_GUARD_TYPE);
             }
         }
 
         private void guard(CodeBuilder to, MemberRefEntry member) {
             var owner = member.owner();
-            if (isOfJdk(owner)) {
+            if (isJdkClass(owner)) {
                 return;
             }
             var signature = member.name().stringValue() + member.type().stringValue();
             if (owner.equals(type.thisClass()) && members.contains(signature)) {
                 guard(to, owner);
             } else {
-                to.ldc(owner).ldc(signature).invokestatic(GUARDS, "use", OF_MEMBER);
+                to.ldc(owner).ldc(signature).invokestatic(GUARDS, "use", MEMBER_GUARD_TYPE);
             }
         }
     }
 
     /// Whether the JVM computes a constant once, and would give the result to later processes.
-    private static boolean keepsState(LoadableConstantEntry constant) {
+    private static boolean isCachedByJvm(LoadableConstantEntry constant) {
         return constant instanceof MethodHandleEntry
                 || constant instanceof ConstantDynamicEntry dynamic
                         && !"java/lang/invoke/MethodHandles".equals(bootstrapClass(dynamic));
@@ -249,7 +254,7 @@ public final class InitialisationGuards {
             case "java/lang/invoke/LambdaMetafactory" -> {
                 boolean captures = call.typeSymbol().parameterCount() > 0;
                 to.with(call).dup();
-                to.invokestatic(GUARDS, captures ? "lambda" : "constantLambda", OF_OBJECT);
+                to.invokestatic(GUARDS, captures ? "lambda" : "constantLambda", LAMBDA_HOOK_TYPE);
             }
             case "java/lang/runtime/SwitchBootstraps" -> linkSwitch(to, call);
             default -> {

@@ -25,30 +25,31 @@ final class InitialiserHooks {
     private static final ClassDesc INITIALISING = ClassDesc.of("io.faultline.jdk.Initialising");
 
     private static final ClassDesc HASH_CODES = ClassDesc.of("io.faultline.jdk.HashCodes");
-    private static final MethodTypeDesc FIX =
+    private static final MethodTypeDesc FIX_HASH_CODE_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_int);
 
     /// Packages with classes that the JVM initialises before `Unsafe` works.
-    private static final Pattern EARLY =
+    private static final Pattern EARLY_BOOT_PACKAGES =
             Pattern.compile("(java/lang|jdk/internal/(misc|reflect|util|vm))/.*");
 
     private InitialiserHooks() {}
 
-    static boolean is(MethodModel method) {
+    static boolean isStaticInitialiser(MethodModel method) {
         return method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
     }
 
     /// Whether the static initialiser of a class calls into other classes, and so needs the hooks.
-    static boolean isBusy(ClassModel type) {
-        return type.methods().stream().anyMatch(method -> is(method) && isBusy(method));
+    static boolean needsHooks(ClassModel type) {
+        return type.methods().stream()
+                .anyMatch(method -> isStaticInitialiser(method) && needsHooks(method));
     }
 
-    static boolean isBusy(MethodModel initialiser) {
-        return callsOut(initialiser, new HashSet<>());
+    static boolean needsHooks(MethodModel initialiser) {
+        return callsOtherClass(initialiser, new HashSet<>());
     }
 
     /// Whether a method reaches another class, directly or through methods of its own class.
-    private static boolean callsOut(MethodModel method, Set<MethodModel> visited) {
+    private static boolean callsOtherClass(MethodModel method, Set<MethodModel> visited) {
         var self = method.parent().orElseThrow();
         return visited.add(method)
                 && method.code().stream()
@@ -56,24 +57,25 @@ final class InitialiserHooks {
                         .anyMatch(element ->
                                 element instanceof InvokeDynamicInstruction
                                         || element instanceof InvokeInstruction call
-                                                && callsOut(self, call, visited));
+                                                && callsOtherClass(self, call, visited));
     }
 
-    private static boolean callsOut(
+    private static boolean callsOtherClass(
             ClassModel self, InvokeInstruction call, Set<MethodModel> visited) {
         if (!call.owner().equals(self.thisClass())) {
             return !call.owner().name().equalsString("java/lang/Enum");
         }
         return self.methods().stream()
                 .filter(it -> it.methodName().equals(call.name()))
-                .anyMatch(it -> callsOut(it, visited));
+                .anyMatch(it -> callsOtherClass(it, visited));
     }
 
     /// Puts the two calls around the code of an initialiser, and gives the objects that it stores
     /// in static fields hash codes that are the same in every JVM.
-    static CodeTransform bracket(MethodModel initialiser) {
+    static CodeTransform wrapInHooks(MethodModel initialiser) {
         var name = initialiser.parent().orElseThrow().thisClass().asInternalName();
-        return CodeTransform.ofStateful(() -> new Bracket(!EARLY.matcher(name).matches()));
+        return CodeTransform.ofStateful(
+                () -> new Bracket(!EARLY_BOOT_PACKAGES.matcher(name).matches()));
     }
 
     private static final class Bracket implements CodeTransform {
@@ -100,7 +102,7 @@ final class InitialiserHooks {
                     && write.typeSymbol().isClassOrInterface()) {
                 to.dup();
                 to.loadConstant((write.owner().asInternalName() + "." + write.name()).hashCode());
-                to.invokestatic(HASH_CODES, "fix", FIX);
+                to.invokestatic(HASH_CODES, "fix", FIX_HASH_CODE_TYPE);
             }
             to.with(element);
         }

@@ -35,7 +35,7 @@ final class InitialiserStatements {
     private final Map<Label, Integer> positions = new HashMap<>();
 
     /// The instructions that must stay with their predecessor.
-    private final BitSet joined = new BitSet();
+    private final BitSet joinedToPrevious = new BitSet();
 
     InitialiserStatements(CodeModel code) {
         elements = code.elementList();
@@ -47,27 +47,30 @@ final class InitialiserStatements {
             }
         }
         for (var handler : code.exceptionHandlers()) {
-            joined.set(positions.get(handler.tryStart()) + 1, positions.get(handler.handler()) + 1);
+            joinedToPrevious.set(
+                    positions.get(handler.tryStart()) + 1, positions.get(handler.handler()) + 1);
         }
         for (int i = 0; i < instructions.size(); i++) {
-            for (var target : targets(instructions.get(i))) {
+            for (var target : jumpTargets(instructions.get(i))) {
                 int at = positions.get(target);
-                joined.set(Math.min(i, at) + 1, Math.max(i + 1, at));
+                joinedToPrevious.set(Math.min(i, at) + 1, Math.max(i + 1, at));
             }
         }
         joinLocalVariables();
     }
 
-    private static List<Label> targets(Instruction instruction) {
+    private static List<Label> jumpTargets(Instruction instruction) {
         return switch (instruction) {
             case BranchInstruction branch -> List.of(branch.target());
-            case LookupSwitchInstruction choice -> targets(choice.cases(), choice.defaultTarget());
-            case TableSwitchInstruction choice -> targets(choice.cases(), choice.defaultTarget());
+            case LookupSwitchInstruction choice ->
+                    jumpTargets(choice.cases(), choice.defaultTarget());
+            case TableSwitchInstruction choice ->
+                    jumpTargets(choice.cases(), choice.defaultTarget());
             default -> List.of();
         };
     }
 
-    private static List<Label> targets(List<SwitchCase> cases, Label otherwise) {
+    private static List<Label> jumpTargets(List<SwitchCase> cases, Label otherwise) {
         var all = new ArrayList<>(List.of(otherwise));
         cases.forEach(it -> all.add(it.target()));
         return all;
@@ -75,24 +78,24 @@ final class InitialiserStatements {
 
     /// Joins each load to the last store that always runs, or else to the first store.
     private void joinLocalVariables() {
-        var conditional = (BitSet) joined.clone();
+        var conditional = (BitSet) joinedToPrevious.clone();
         var stores = new HashMap<Integer, Integer>();
         for (int i = 0; i < instructions.size(); i++) {
             if (instructions.get(i) instanceof StoreInstruction store
                     && !(conditional.get(i) && stores.containsKey(store.slot()))) {
                 stores.put(store.slot(), i);
             } else if (instructions.get(i) instanceof LoadInstruction load) {
-                joined.set(stores.getOrDefault(load.slot(), 0) + 1, i + 1);
+                joinedToPrevious.set(stores.getOrDefault(load.slot(), 0) + 1, i + 1);
             }
         }
     }
 
     /// Returns the code of the statements that have a matching instruction.
-    List<CodeElement> containing(Predicate<Instruction> wanted) {
+    List<CodeElement> statementsContaining(Predicate<Instruction> wanted) {
         var kept = new BitSet();
         int start = 0;
         for (int end = 1; end <= instructions.size(); end++) {
-            if (end == instructions.size() || !joined.get(end) && emptiesStack(end - 1)) {
+            if (end == instructions.size() || !joinedToPrevious.get(end) && emptiesStack(end - 1)) {
                 kept.set(start, end, instructions.subList(start, end).stream().anyMatch(wanted));
                 start = end;
             }

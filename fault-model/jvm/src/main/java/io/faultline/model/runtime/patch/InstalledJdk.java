@@ -18,12 +18,12 @@ import java.util.Optional;
 /// the JDK patcher.
 final class InstalledJdk {
 
-    static final String BASE = "java.base";
+    static final String BASE_MODULE = "java.base";
 
     /// The modules whose classes are patched to run in virtual time.
-    static final List<String> SIMULATED =
+    static final List<String> SIMULATED_MODULES =
             List.of(
-                    BASE,
+                    BASE_MODULE,
                     "java.logging",
                     "java.management",
                     "java.management.rmi",
@@ -47,9 +47,9 @@ final class InstalledJdk {
                     "jdk.zipfs");
 
     private final Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
-    private final Map<String, List<ClassModel>> parsed = new HashMap<>();
-    private final Map<String, ClassModel> base = new HashMap<>();
-    private final Map<String, ClassModel> simulated = new HashMap<>();
+    private final Map<String, List<ClassModel>> classesByModule = new HashMap<>();
+    private final Map<String, ClassModel> baseClasses = new HashMap<>();
+    private final Map<String, ClassModel> simulatedClassCache = new HashMap<>();
 
     /// The JDK's name and version, for messages.
     static String name() {
@@ -62,7 +62,7 @@ final class InstalledJdk {
 
     /// All classes of a module.
     List<ClassModel> classes(String module) {
-        return parsed.computeIfAbsent(module, this::parse);
+        return classesByModule.computeIfAbsent(module, this::parse);
     }
 
     private List<ClassModel> parse(String module) {
@@ -87,18 +87,19 @@ final class InstalledJdk {
 
     /// Returns the simulated modules that this JDK has: a custom runtime image can lack some.
     List<String> simulatedModules() {
-        return SIMULATED.stream().filter(this::hasModule).toList();
+        return SIMULATED_MODULES.stream().filter(this::hasModule).toList();
     }
 
     /// Returns the classes of those modules by internal name.
     Map<String, ClassModel> simulatedClasses() {
-        if (simulated.isEmpty()) {
+        if (simulatedClassCache.isEmpty()) {
             for (var module : simulatedModules()) {
                 classes(module)
-                        .forEach(type -> simulated.put(type.thisClass().asInternalName(), type));
+                        .forEach(type ->
+                                simulatedClassCache.put(type.thisClass().asInternalName(), type));
             }
         }
-        return simulated;
+        return simulatedClassCache;
     }
 
     /// Returns the internal name of the class that declares a field. javac names the class through
@@ -106,7 +107,10 @@ final class InstalledJdk {
     String declaringClass(FieldRefEntry field) {
         var type = simulatedClasses().get(field.owner().asInternalName());
         while (type != null && !declares(type, field.name().stringValue())) {
-            type = type.superclass().map(it -> simulated.get(it.asInternalName())).orElse(null);
+            type =
+                    type.superclass()
+                            .map(it -> simulatedClassCache.get(it.asInternalName()))
+                            .orElse(null);
         }
         return (type == null ? field.owner() : type.thisClass()).asInternalName();
     }
@@ -124,9 +128,10 @@ final class InstalledJdk {
 
     /// A class of `java.base`, if it has one of that internal name.
     Optional<ClassModel> find(String name) {
-        if (base.isEmpty()) {
-            classes(BASE).forEach(type -> base.put(type.thisClass().asInternalName(), type));
+        if (baseClasses.isEmpty()) {
+            classes(BASE_MODULE)
+                    .forEach(type -> baseClasses.put(type.thisClass().asInternalName(), type));
         }
-        return Optional.ofNullable(base.get(name));
+        return Optional.ofNullable(baseClasses.get(name));
     }
 }

@@ -16,7 +16,7 @@ public final class JumpTargets {
     private JumpTargets() {}
 
     /// Returns the same model, with a label at every jump target.
-    public static ClassModel foundIn(ClassModel type) {
+    public static ClassModel withLabels(ClassModel type) {
         for (var method : type.methods()) {
             method.code()
                     .filter(code -> code.findAttribute(Attributes.stackMapTable()).isEmpty())

@@ -41,22 +41,22 @@ import java.util.zip.ZipOutputStream;
 /// other libraries of the installed JDK, which remains `java.home`.
 public final class LinkedJdk {
 
-    private static final String HASH = "SHA-256";
+    private static final String HASH_ALGORITHM = "SHA-256";
     private static final String JLINK = "jlink";
-    private static final String DESCRIPTOR = "module-info.class";
+    private static final String MODULE_INFO = "module-info.class";
 
     /// `jlink` generates these classes again, for the new descriptors.
-    private static final String GENERATED = "jdk/internal/module/SystemModules$";
+    private static final String JLINK_GENERATED_CLASSES = "jdk/internal/module/SystemModules$";
 
     /// HotSpot finds its image through the real paths of these files, so they cannot be links.
-    private static final List<String> COPIED = List.of("bin/java", "lib/server/libjvm.so");
+    private static final List<String> COPIED_FILES = List.of("bin/java", "lib/server/libjvm.so");
 
-    private static final String MODULES = "lib/modules";
+    private static final String MODULES_FILE = "lib/modules";
 
     private LinkedJdk() {}
 
     /// Whether the installed JDK has the linker.
-    public static boolean isPossible() {
+    public static boolean isJlinkAvailable() {
         return ModuleFinder.ofSystem().find("jdk.jlink").isPresent();
     }
 
@@ -70,7 +70,9 @@ public final class LinkedJdk {
             var hashes = new HashMap<String, byte[]>(); // never iterated
             // The descriptor of java.base has the hashes of the others.
             for (var module :
-                    modules.sorted(Comparator.comparing(it -> it.endsWith(InstalledJdk.BASE)))
+                    modules.sorted(
+                                    Comparator.comparing(
+                                            it -> it.endsWith(InstalledJdk.BASE_MODULE)))
                             .toList()) {
                 var name = module.getFileName().toString();
                 var contents = contents(module, PatchedJdk.jar(patch, name), hashes);
@@ -103,11 +105,11 @@ public final class LinkedJdk {
                 Files.delete(jar);
             }
         }
-        for (var name : COPIED) {
+        for (var name : COPIED_FILES) {
             Files.createDirectories(image.resolve(name).getParent());
             Files.copy(installed.resolve(name), image.resolve(name));
         }
-        Files.move(linked.resolve(MODULES), image.resolve(MODULES));
+        Files.move(linked.resolve(MODULES_FILE), image.resolve(MODULES_FILE));
         try (var libraries = Files.list(installed.resolve("lib"))) {
             for (var library : libraries.toList()) {
                 var link = image.resolve(installed.relativize(library));
@@ -126,7 +128,7 @@ public final class LinkedJdk {
                         Stream.of(
                                 "-Djava.home=" + installed,
                                 "-Dsun.boot.library.path=" + installed.resolve("lib"),
-                                "-Dfaultline.linked=" + image.resolve(MODULES)),
+                                "-Dfaultline.linked=" + image.resolve(MODULES_FILE)),
                         PatchedJdk.commonOptions(patch).stream())
                 .toList();
     }
@@ -140,7 +142,7 @@ public final class LinkedJdk {
                 contents.put(module.relativize(file).toString(), Files.readAllBytes(file));
             }
         }
-        contents.keySet().removeIf(name -> name.startsWith(GENERATED));
+        contents.keySet().removeIf(name -> name.startsWith(JLINK_GENERATED_CLASSES));
         var packages = new TreeSet<String>();
         if (Files.exists(patch)) {
             try (var jar = new ZipFile(patch.toFile())) {
@@ -151,14 +153,14 @@ public final class LinkedJdk {
                 }
             }
         }
-        contents.put(DESCRIPTOR, descriptor(contents.get(DESCRIPTOR), packages, hashes));
+        contents.put(MODULE_INFO, patchDescriptor(contents.get(MODULE_INFO), packages, hashes));
         return contents;
     }
 
     /// Adds packages to a module's descriptor, and updates its hashes of other modules, which
     /// `jlink` checks. They cannot be dropped: a stack trace shows the version of a module that has
     /// no hash.
-    private static byte[] descriptor(
+    private static byte[] patchDescriptor(
             byte[] original, Set<String> added, Map<String, byte[]> hashes) {
         return ClassFile.of()
                 .transformClass(
@@ -183,7 +185,7 @@ public final class LinkedJdk {
                                                                                 .stringValue(),
                                                                         it.hash())))
                                                 .toList();
-                                to.with(ModuleHashesAttribute.of(HASH, updated));
+                                to.with(ModuleHashesAttribute.of(HASH_ALGORITHM, updated));
                             } else {
                                 to.with(element);
                             }
@@ -194,7 +196,7 @@ public final class LinkedJdk {
     /// names.
     private static byte[] hash(Map<String, byte[]> contents) {
         try {
-            var digest = MessageDigest.getInstance(HASH);
+            var digest = MessageDigest.getInstance(HASH_ALGORITHM);
             contents.forEach((name, bytes) -> {
                 digest.update(name.getBytes(StandardCharsets.UTF_8));
                 digest.update(bytes);

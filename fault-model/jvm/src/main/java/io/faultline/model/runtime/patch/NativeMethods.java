@@ -46,7 +46,7 @@ public final class NativeMethods {
                     "sun/management/.*|com/sun/management/internal/.*"
                         + "|jdk/internal/platform/.*|jdk/internal/misc/Unsafe\\.getLoadAverage0");
 
-    private final Set<String> unknown = new HashSet<>();
+    private final Set<String> unknownMethods = new HashSet<>();
 
     /// Registers the native methods of a class.
     void add(ClassModel type) {
@@ -54,7 +54,7 @@ public final class NativeMethods {
             if (method.flags().has(AccessFlag.NATIVE)) {
                 var name = type.thisClass().asInternalName() + "." + method.methodName();
                 if (!HARMLESS.matcher(name).matches()) {
-                    unknown.add(name);
+                    unknownMethods.add(name);
                 }
             }
         }
@@ -69,6 +69,6 @@ public final class NativeMethods {
     ///
     /// @param owner an internal name
     boolean isUnknown(String owner, String method) {
-        return unknown.contains(owner + "." + method);
+        return unknownMethods.contains(owner + "." + method);
     }
 }

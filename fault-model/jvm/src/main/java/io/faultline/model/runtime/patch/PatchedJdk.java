@@ -81,7 +81,8 @@ public final class PatchedJdk {
                 }
             }
         }
-        FieldList.lines(PerProcessStatics.LIST).forEach(it -> digest.update(it.getBytes(UTF_8)));
+        FieldList.lines(PerProcessStatics.FIELD_LIST_RESOURCE)
+                .forEach(it -> digest.update(it.getBytes(UTF_8)));
         return Runtime.version().feature() + "-" + Long.toHexString(digest.getValue());
     }
 
@@ -106,16 +107,16 @@ public final class PatchedJdk {
                 var opened = isOpened ? opening.open(original) : original;
                 var type = Reinitialiser.addTo(opened, replacements.statics());
                 var other = redirect.apply(type, name.replace('/', '.'));
-                var more = replacements.addedTo(name);
+                var more = replacements.methodsAddedTo(name);
                 if (other.isPresent() || !type.equals(original) || !more.isEmpty()) {
                     var bytes = other.orElseGet(() -> copy(type));
-                    changed.put(name, more.isEmpty() ? bytes : with(bytes, more));
+                    changed.put(name, more.isEmpty() ? bytes : withMethods(bytes, more));
                 }
             }
-            if (module.equals(InstalledJdk.BASE)) {
+            if (module.equals(InstalledJdk.BASE_MODULE)) {
                 changed.putAll(added);
                 changed.computeIfPresent(
-                        RedirectionTable.CLASS,
+                        RedirectionTable.TABLE_CLASS_NAME,
                         (_, it) -> RedirectionTable.fill(it, jdk, replacements));
             }
             write(jar(folder, module), changed);
@@ -124,11 +125,12 @@ public final class PatchedJdk {
     }
 
     /// Adds methods to a class, replacing any with the same signature.
-    private static byte[] with(byte[] type, List<Replacement> methods) {
+    private static byte[] withMethods(byte[] type, List<Replacement> methods) {
         ClassTransform dropping =
                 ClassTransform.dropping(element ->
                         element instanceof MethodModel had
-                                && methods.stream().anyMatch(method -> isSame(method, had)));
+                                && methods.stream()
+                                        .anyMatch(method -> hasSameSignature(method, had)));
         var model = ClassFile.of().parse(type);
         return ClassFile.of()
                 .transformClass(
@@ -138,7 +140,7 @@ public final class PatchedJdk {
                                         to -> methods.forEach(method -> add(to, method, model)))));
     }
 
-    private static boolean isSame(Replacement method, MethodModel had) {
+    private static boolean hasSameSignature(Replacement method, MethodModel had) {
         return had.methodName().equalsString(method.name())
                 && had.methodTypeSymbol().equals(method.type().dropParameterTypes(0, 1));
     }
@@ -146,7 +148,7 @@ public final class PatchedJdk {
     private static void add(ClassBuilder to, Replacement method, ClassModel original) {
         int flags =
                 original.methods().stream()
-                        .filter(had -> isSame(method, had))
+                        .filter(had -> hasSameSignature(method, had))
                         .map(had -> had.flags().flagsMask() & ~ClassFile.ACC_NATIVE)
                         .findFirst()
                         .orElse(ClassFile.ACC_PUBLIC);
@@ -181,7 +183,7 @@ public final class PatchedJdk {
     }
 
     private static List<String> patchedModules(Path folder) {
-        return InstalledJdk.SIMULATED.stream()
+        return InstalledJdk.SIMULATED_MODULES.stream()
                 .filter(module -> Files.exists(jar(folder, module)))
                 .toList();
     }
@@ -191,7 +193,9 @@ public final class PatchedJdk {
         return Stream.concat(
                         patchedModules(folder).stream()
                                 .map(module ->
-                                        module.equals(InstalledJdk.BASE) ? "ALL-UNNAMED" : module)
+                                        module.equals(InstalledJdk.BASE_MODULE)
+                                                ? "ALL-UNNAMED"
+                                                : module)
                                 .flatMap(reader ->
                                         Stream.of(
                                                 "--add-exports=java.base/io.faultline.jdk="
@@ -210,12 +214,12 @@ public final class PatchedJdk {
         var unused =
                 replacements
                         .all()
-                        .filter(it -> !redirect.used().contains(it))
-                        .filter(it -> !it.in().equals(Replacements.PROGRAMS))
-                        .map(Replacement::what)
+                        .filter(it -> !redirect.usedReplacements().contains(it))
+                        .filter(it -> !it.in().equals(Replacements.APPLICATION_CALLER))
+                        .map(Replacement::replacedName)
                         .collect(Collectors.toCollection(TreeSet::new));
         replacements.ownFields().stream().filter(it -> !jdk.hasField(it)).forEach(unused::add);
-        if (!jdk.simulatedModules().equals(InstalledJdk.SIMULATED)) {
+        if (!jdk.simulatedModules().equals(InstalledJdk.SIMULATED_MODULES)) {
             unused.removeIf(what -> !isInPresentPackage(jdk, what));
         }
         unused.addAll(opening.missing());

@@ -21,20 +21,21 @@ import java.util.function.Function;
 /// Rewrites accesses to selected static JDK fields, so that each simulated process uses its own
 /// copy.
 ///
-/// There are two kinds. A field in [#LIST] gets its first value from the JDK's static initialiser,
-/// which the process [runs again][Reinitialiser]. A field annotated with `@OwnField` gets it from
-/// the annotated method.
+/// There are two kinds. A field in [#FIELD_LIST_RESOURCE] gets its first value from the JDK's
+/// static initialiser, which the process [runs again][Reinitialiser]. A field annotated with
+/// `@OwnField` gets it from the annotated method.
 final class PerProcessStatics {
 
-    static final String LIST = "per-process-statics.txt";
+    static final String FIELD_LIST_RESOURCE = "per-process-statics.txt";
 
     static final ClassDesc STORE = ClassDesc.of("io.faultline.jdk.ProcessStatics");
 
     private static final ClassDesc OWN = ClassDesc.of("io.faultline.jdk.Own");
-    private static final MethodTypeDesc GET =
+    private static final MethodTypeDesc GET_TYPE =
             MethodTypeDesc.of(
                     ConstantDescs.CD_Object, ConstantDescs.CD_Object, ConstantDescs.CD_int);
-    private static final MethodTypeDesc PUT = GET.changeReturnType(ConstantDescs.CD_boolean);
+    private static final MethodTypeDesc PUT_TYPE =
+            GET_TYPE.changeReturnType(ConstantDescs.CD_boolean);
 
     /// Where a process keeps a field.
     ///
@@ -43,7 +44,7 @@ final class PerProcessStatics {
 
     private final Map<String, Slot> slots = new HashMap<>();
     private final Set<String> simpleNames = new HashSet<>();
-    private final Map<String, Set<String>> listed = new HashMap<>();
+    private final Map<String, Set<String>> listedFields = new HashMap<>();
     private final Map<String, Integer> classSlots = new HashMap<>();
     private final Function<FieldRefEntry, String> declaringClass;
 
@@ -55,9 +56,9 @@ final class PerProcessStatics {
             add(annotated.get(i), OWN, i);
         }
         int next = 0;
-        for (var field : FieldList.read(LIST)) {
+        for (var field : FieldList.read(FIELD_LIST_RESOURCE)) {
             var owner = add(field, STORE, next++);
-            listed.computeIfAbsent(owner, _ -> new HashSet<>()).add(simpleName(field));
+            listedFields.computeIfAbsent(owner, _ -> new HashSet<>()).add(simpleName(field));
             if (!classSlots.containsKey(owner)) {
                 classSlots.put(owner, next++);
             }
@@ -75,9 +76,9 @@ final class PerProcessStatics {
         return field.substring(field.lastIndexOf('.') + 1);
     }
 
-    /// Returns the names that [#LIST] has for a class.
-    Set<String> listed(String type) {
-        return listed.getOrDefault(type, Set.of());
+    /// Returns the names that [#FIELD_LIST_RESOURCE] has for a class.
+    Set<String> listedFields(String type) {
+        return listedFields.getOrDefault(type, Set.of());
     }
 
     /// Returns the slot in which a process records that it has initialised a listed class.
@@ -110,14 +111,14 @@ final class PerProcessStatics {
         if (slot.store.equals(STORE)) {
             to.invokestatic(
                     ClassDesc.ofInternalName(slot.owner),
-                    Reinitialiser.METHOD,
+                    Reinitialiser.METHOD_NAME,
                     ConstantDescs.MTD_void);
         }
         if (access.opcode() == Opcode.GETSTATIC) {
             to.with(access);
             box(to, type);
             to.loadConstant(slot.index);
-            to.invokestatic(slot.store, "get", GET);
+            to.invokestatic(slot.store, "get", GET_TYPE);
             unbox(to, type);
             return;
         }
@@ -128,12 +129,12 @@ final class PerProcessStatics {
         }
         box(to, type);
         to.loadConstant(slot.index);
-        to.invokestatic(slot.store, "put", PUT);
-        to.ifThenElse(inside -> discard(inside, type), outside -> outside.with(access));
+        to.invokestatic(slot.store, "put", PUT_TYPE);
+        to.ifThenElse(inside -> emitPop(inside, type), outside -> outside.with(access));
     }
 
     /// Pops a value of a type.
-    static void discard(CodeBuilder to, ClassDesc type) {
+    static void emitPop(CodeBuilder to, ClassDesc type) {
         if (TypeKind.from(type).slotSize() == 2) {
             to.pop2();
         } else {

@@ -28,15 +28,15 @@ import java.util.stream.Stream;
 /// sends a report to the simulator.
 final class PreemptionHooks implements CodeTransform {
 
-    static final ClassDesc POINTS = ClassDesc.of("io.faultline.jdk.PreemptionPoints");
+    static final ClassDesc PREEMPTION_POINTS = ClassDesc.of("io.faultline.jdk.PreemptionPoints");
 
-    private static final String PACING = "io/faultline/client/Pacing";
-    private static final String REPORTS = "io/faultline/jdk/GuestReport";
+    private static final String PACING_CLASS = "io/faultline/client/Pacing";
+    private static final String GUEST_REPORT_CLASS = "io/faultline/jdk/GuestReport";
     private static final ClassDesc WAKE_UPS = ClassDesc.of("io.faultline.jdk.SpuriousWakeUps");
-    private static final MethodTypeDesc BEFORE =
+    private static final MethodTypeDesc BEFORE_HOOK_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
-    private static final MethodTypeDesc BEFORE_CALL =
-            BEFORE.insertParameterTypes(0, ConstantDescs.CD_Object);
+    private static final MethodTypeDesc BEFORE_CALL_HOOK_TYPE =
+            BEFORE_HOOK_TYPE.insertParameterTypes(0, ConstantDescs.CD_Object);
 
     private static final Set<String> VALUE_CLASSES =
             Stream.of(
@@ -55,7 +55,7 @@ final class PreemptionHooks implements CodeTransform {
                     .collect(Collectors.toUnmodifiableSet());
 
     private static final Set<String> MONITOR_WAITS = Set.of("wait()V", "wait(J)V", "wait(JI)V");
-    private static final Set<String> PARKS =
+    private static final Set<String> PARK_METHODS =
             Set.of(
                     "park()V",
                     "park(Ljava/lang/Object;)V",
@@ -63,31 +63,31 @@ final class PreemptionHooks implements CodeTransform {
                     "parkNanos(Ljava/lang/Object;J)V");
 
     /// The most bytes that a point adds.
-    private static final int POINT_SIZE = 12;
+    private static final int MAX_POINT_BYTES = 12;
 
     /// The JVM's limit of 65,535 bytes for a method, less room for the other transformations.
-    private static final int METHOD_SIZE = 50_000;
+    private static final int MAX_METHOD_BYTES = 50_000;
 
     /// Identifies the next point. Collisions only make two instructions change points together.
-    private int site;
+    private int nextSiteId;
 
     PreemptionHooks(MethodModel method) {
         var owner = method.parent().orElseThrow().thisClass().asInternalName();
-        site = (owner + method.methodName() + method.methodType()).hashCode();
+        nextSiteId = (owner + method.methodName() + method.methodType()).hashCode();
     }
 
     /// Whether a method gets points. A thread cannot be preempted in a static initialiser, and a
     /// huge method has no room for them. The pause of a bundled client counts as one call.
     static boolean appliesTo(MethodModel method) {
-        return !InitialiserHooks.is(method)
-                && !method.parent().orElseThrow().thisClass().name().equalsString(PACING)
+        return !InitialiserHooks.isStaticInitialiser(method)
+                && !method.parent().orElseThrow().thisClass().name().equalsString(PACING_CLASS)
                 && method.findAttribute(Attributes.code())
                         .filter(PreemptionHooks::fits)
                         .isPresent();
     }
 
     private static boolean fits(CodeAttribute code) {
-        int room = (METHOD_SIZE - code.codeLength()) / POINT_SIZE;
+        int room = (MAX_METHOD_BYTES - code.codeLength()) / MAX_POINT_BYTES;
         return code.codeLength() <= room
                 || code.elementStream().filter(PreemptionHooks::isPoint).count() <= room;
     }
@@ -98,7 +98,7 @@ final class PreemptionHooks implements CodeTransform {
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
             case InvokeInstruction call ->
                     !call.name().equalsString(ConstantDescs.INIT_NAME)
-                            && !call.owner().asInternalName().startsWith(REPORTS)
+                            && !call.owner().asInternalName().startsWith(GUEST_REPORT_CLASS)
                             && !VALUE_CLASSES.contains(call.owner().asInternalName());
             default -> false;
         };
@@ -109,30 +109,32 @@ final class PreemptionHooks implements CodeTransform {
         if (!isPoint(element)) {
             to.with(element);
         } else if (element instanceof InvokeInstruction call) {
-            call(to, call);
+            instrumentCall(to, call);
         } else {
-            point(to).with(element);
+            emitPoint(to).with(element);
         }
     }
 
-    private CodeBuilder point(CodeBuilder to) {
-        return to.sipush((short) site++).invokestatic(POINTS, "before", BEFORE);
+    private CodeBuilder emitPoint(CodeBuilder to) {
+        return to.sipush((short) nextSiteId++)
+                .invokestatic(PREEMPTION_POINTS, "before", BEFORE_HOOK_TYPE);
     }
 
-    private void call(CodeBuilder to, InvokeInstruction call) {
-        var wait = spuriousType(call);
+    private void instrumentCall(CodeBuilder to, InvokeInstruction call) {
+        var wait = waitReplacementType(call);
         if (wait != null) {
-            point(to).invokestatic(WAKE_UPS, call.name().stringValue(), wait);
+            emitPoint(to).invokestatic(WAKE_UPS, call.name().stringValue(), wait);
         } else if (call.opcode() != Opcode.INVOKESTATIC && copyReceiver(to, call.typeSymbol())) {
-            to.sipush((short) site++).invokestatic(POINTS, "beforeCall", BEFORE_CALL);
-            to.with(call).invokestatic(POINTS, "afterCall", ConstantDescs.MTD_void);
+            to.sipush((short) nextSiteId++)
+                    .invokestatic(PREEMPTION_POINTS, "beforeCall", BEFORE_CALL_HOOK_TYPE);
+            to.with(call).invokestatic(PREEMPTION_POINTS, "afterCall", ConstantDescs.MTD_void);
         } else {
-            point(to).with(call);
+            emitPoint(to).with(call);
         }
     }
 
     /// Returns the type of the method that replaces a wait, or null for any other call.
-    private static MethodTypeDesc spuriousType(InvokeInstruction call) {
+    private static MethodTypeDesc waitReplacementType(InvokeInstruction call) {
         var method = call.name().stringValue() + call.type().stringValue();
         var type = call.typeSymbol();
         if (call.opcode() != Opcode.INVOKESTATIC && MONITOR_WAITS.contains(method)) {
@@ -140,7 +142,7 @@ final class PreemptionHooks implements CodeTransform {
         }
         boolean parks =
                 call.owner().name().equalsString("java/util/concurrent/locks/LockSupport")
-                        && PARKS.contains(method);
+                        && PARK_METHODS.contains(method);
         return parks ? type : null;
     }
 

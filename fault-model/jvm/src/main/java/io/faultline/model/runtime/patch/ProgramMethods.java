@@ -43,30 +43,31 @@ import java.util.function.Consumer;
 final class ProgramMethods {
 
     private static final ClassDesc MONITORS = ClassDesc.of("java.lang.PinnedMonitors");
-    private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(CD_Object, CD_Object);
-    private static final MethodTypeDesc AWAIT_LOADER =
+    private static final MethodTypeDesc OBJECT_TO_OBJECT_TYPE =
+            MethodTypeDesc.of(CD_Object, CD_Object);
+    private static final MethodTypeDesc AWAIT_LOADER_TYPE =
             MethodTypeDesc.of(CD_Class, CD_Object, CD_String);
 
     /// The largest method that is sure to have room for a call before each `new` and static access.
-    private static final int SMALL_METHOD = 12_000;
+    private static final int SMALL_METHOD_BYTES = 12_000;
 
     private static final int GUARD_SIZE = 6;
-    private static final int METHOD_SIZE = 30_000;
+    private static final int MAX_METHOD_BYTES = 30_000;
 
     private final MethodModel method;
     private final ClassModel type;
     private final boolean isInitialiser;
     private final boolean guardsOwnClass;
-    private boolean hasRoom = true;
+    private boolean hasRoomForGuards = true;
 
     private ProgramMethods(MethodModel method) {
         this.method = method;
         this.type = method.parent().orElseThrow();
-        this.isInitialiser = InitialiserHooks.is(method);
+        this.isInitialiser = InitialiserHooks.isStaticInitialiser(method);
         // An object can reach another thread while the initialiser of its class is running.
         this.guardsOwnClass =
                 !method.flags().has(AccessFlag.STATIC)
-                        && type.methods().stream().anyMatch(InitialiserHooks::is);
+                        && type.methods().stream().anyMatch(InitialiserHooks::isStaticInitialiser);
     }
 
     /// Adds the rewritten method to a class.
@@ -74,7 +75,7 @@ final class ProgramMethods {
     /// @param first is applied to the code before the hooks of this class
     static void transform(ClassBuilder to, MethodModel method, CodeTransform first) {
         var rewriting = new ProgramMethods(method);
-        boolean locks = rewriting.needsBlock();
+        boolean locks = rewriting.needsSynchronizedBlock();
         to.transformMethod(
                 method,
                 (changed, element) -> {
@@ -85,14 +86,15 @@ final class ProgramMethods {
                                                 AnnotationDefaultAttribute.of(
                                                         AnnotationValue.ofBoolean(true)));
                         case CodeModel code ->
-                                changed.transformCode(code, rewriting.after(first, code));
+                                changed.transformCode(
+                                        code, rewriting.appendTransforms(first, code));
                         default -> changed.with(element);
                     }
                 });
     }
 
     /// The JVM ignores the attribute in class files before Java 5.
-    private boolean needsBlock() {
+    private boolean needsSynchronizedBlock() {
         return method.flags().has(AccessFlag.SYNCHRONIZED)
                 && !isInitialiser
                 && type.majorVersion() >= ClassFile.JAVA_5_VERSION
@@ -100,42 +102,44 @@ final class ProgramMethods {
                 && method.findAttribute(Attributes.annotationDefault()).isEmpty();
     }
 
-    private CodeTransform after(CodeTransform first, CodeModel code) {
-        hasRoom = fits((CodeAttribute) code);
+    private CodeTransform appendTransforms(CodeTransform first, CodeModel code) {
+        hasRoomForGuards = fits((CodeAttribute) code);
         var all =
                 first.andThen(CodeTransform.ofStateful(() -> new SharedMonitorHooks(code)))
                         .andThen(this::guard);
-        if (needsBlock()) {
-            all = all.andThen(locking(to -> pushMonitor(atFirstLine(to, code))));
+        if (needsSynchronizedBlock()) {
+            all = all.andThen(wrapInMonitor(to -> pushMonitor(emitFirstLineNumber(to, code))));
         }
         if (UpcallHooks.isLoaderEntry(method)) {
-            all = all.andThen(locking(ProgramMethods::pushLoaderLock));
+            all = all.andThen(wrapInMonitor(ProgramMethods::pushLoaderLock));
         }
         if (UpcallHooks.loadsClasses(method)) {
-            all = all.andThen(UpcallHooks.aroundLoading());
+            all = all.andThen(UpcallHooks.classLoadingHooks());
         }
-        return isInitialiser ? all.andThen(UpcallHooks.aroundInitialiser(method)) : all;
+        return isInitialiser ? all.andThen(UpcallHooks.initialiserHooks(method)) : all;
     }
 
     /// Generated tables come close to the JVM's limit of 65,535 bytes, and other transformations
     /// need room as well.
     private boolean fits(CodeAttribute code) {
-        return code.codeLength() <= SMALL_METHOD
+        return code.codeLength() <= SMALL_METHOD_BYTES
                 || code.codeLength()
                                 + GUARD_SIZE
                                         * code.elementStream()
                                                 .filter(it -> classUsedBy(it) != null)
                                                 .count()
-                        <= METHOD_SIZE;
+                        <= MAX_METHOD_BYTES;
     }
 
     private void guard(CodeBuilder to, CodeElement element) {
-        var used = hasRoom ? classUsedBy(element) : null;
+        var used = hasRoomForGuards ? classUsedBy(element) : null;
         if (used != null) {
-            to.ldc(used).invokestatic(UpcallHooks.INITIALISERS, "await", UpcallHooks.OF_CLASS);
+            to.ldc(used)
+                    .invokestatic(
+                            UpcallHooks.INITIALISERS, "await", UpcallHooks.INITIALISER_HOOK_TYPE);
         } else if (element instanceof MonitorInstruction monitor
                 && monitor.opcode() == Opcode.MONITORENTER) {
-            to.dup().invokestatic(MONITORS, "await", OF_OBJECT).pop();
+            to.dup().invokestatic(MONITORS, "await", OBJECT_TO_OBJECT_TYPE).pop();
         }
         to.with(element);
     }
@@ -155,17 +159,17 @@ final class ProgramMethods {
                 };
         return used == null
                         || !guardsOwnClass && used.equals(type.thisClass())
-                        || InitialisationGuards.isOfJdk(used)
+                        || InitialisationGuards.isJdkClass(used)
                 ? null
                 : used;
     }
 
-    private static CodeTransform locking(Consumer<CodeBuilder> monitor) {
+    private static CodeTransform wrapInMonitor(Consumer<CodeBuilder> monitor) {
         return EntryExitTransform.of(
                 TypeKind.REFERENCE,
                 to -> {
                     monitor.accept(to);
-                    to.invokestatic(MONITORS, "await", OF_OBJECT).dup().monitorenter();
+                    to.invokestatic(MONITORS, "await", OBJECT_TO_OBJECT_TYPE).dup().monitorenter();
                 },
                 CodeBuilder::monitorexit);
     }
@@ -179,15 +183,18 @@ final class ProgramMethods {
     }
 
     /// A thread that waits for the monitor is shown at the first line of the method.
-    private static CodeBuilder atFirstLine(CodeBuilder to, CodeModel code) {
+    private static CodeBuilder emitFirstLineNumber(CodeBuilder to, CodeModel code) {
         code.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(to::with);
         return to;
     }
 
     /// Returns early with a class that another thread has loaded meanwhile, as the JVM does.
     private static void pushLoaderLock(CodeBuilder to) {
-        to.aload(0).aload(1).invokestatic(UpcallHooks.LOADING, "awaitTurn", AWAIT_LOADER).dup();
+        to.aload(0)
+                .aload(1)
+                .invokestatic(UpcallHooks.CLASS_LOADING, "awaitTurn", AWAIT_LOADER_TYPE)
+                .dup();
         to.ifThen(Opcode.IFNONNULL, CodeBuilder::areturn).pop();
-        to.aload(0).invokestatic(UpcallHooks.LOADING, "lockOf", OF_OBJECT);
+        to.aload(0).invokestatic(UpcallHooks.CLASS_LOADING, "lockOf", OBJECT_TO_OBJECT_TYPE);
     }
 }

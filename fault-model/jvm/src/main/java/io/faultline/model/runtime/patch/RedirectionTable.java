@@ -23,13 +23,13 @@ import java.util.Optional;
 /// reflection reach the same replacements as direct calls. See `java.lang.invoke.Redirections`.
 final class RedirectionTable {
 
-    static final String CLASS = "java/lang/invoke/Redirections";
+    static final String TABLE_CLASS_NAME = "java/lang/invoke/Redirections";
 
-    private static final ClassDesc TABLE = ClassDesc.ofInternalName(CLASS);
-    private static final MethodTypeDesc ADD =
+    private static final ClassDesc TABLE = ClassDesc.ofInternalName(TABLE_CLASS_NAME);
+    private static final MethodTypeDesc ADD_TYPE =
             MethodTypeDesc.of(
                     CD_void, CD_String, CD_String, CD_String, CD_String, CD_String, CD_boolean);
-    private static final MethodTypeDesc ADD_STATIC =
+    private static final MethodTypeDesc ADD_PER_PROCESS_TYPE =
             MethodTypeDesc.of(CD_void, CD_String, CD_String, CD_String, CD_int);
 
     /// A method, constructor or static field of the JDK, and its replacement.
@@ -65,7 +65,7 @@ final class RedirectionTable {
             var name = field.fieldName().stringValue();
             replacements
                     .of(
-                            Replacements.PROGRAMS,
+                            Replacements.APPLICATION_CALLER,
                             owner,
                             name,
                             MethodTypeDesc.of(field.fieldTypeSymbol()))
@@ -80,12 +80,12 @@ final class RedirectionTable {
         var owner = type.thisClass().asInternalName();
         if (method.methodName().equalsString(ConstantDescs.INIT_NAME)) {
             return replacements
-                    .ofClass(Replacements.PROGRAMS, owner)
+                    .classReplacement(Replacements.APPLICATION_CALLER, owner)
                     .filter(_ -> method.flags().has(AccessFlag.PUBLIC));
         }
         var signature = method.methodTypeSymbol();
         return replacements.of(
-                Replacements.PROGRAMS,
+                Replacements.APPLICATION_CALLER,
                 owner,
                 method.methodName().stringValue(),
                 method.flags().has(AccessFlag.STATIC)
@@ -93,7 +93,7 @@ final class RedirectionTable {
                         : signature.insertParameterTypes(0, type.thisClass().asSymbol()));
     }
 
-    /// Returns the class [#CLASS] with a body for its native method.
+    /// Returns the class [#TABLE_CLASS_NAME] with a body for its native method.
     static byte[] fill(byte[] empty, InstalledJdk jdk, Replacements replacements) {
         return ClassFile.of()
                 .transformClass(
@@ -118,7 +118,7 @@ final class RedirectionTable {
             to.ldc(row.owner).ldc(row.name + row.descriptor);
             to.ldc(binaryName(other.owner())).ldc(other.name());
             to.ldc(other.type() == null ? row.descriptor : other.type().descriptorString());
-            to.loadConstant(other.forPrograms() ? 1 : 0).invokestatic(TABLE, "add", ADD);
+            to.loadConstant(other.forPrograms() ? 1 : 0).invokestatic(TABLE, "add", ADD_TYPE);
         }
         replacements
                 .statics()
@@ -127,12 +127,12 @@ final class RedirectionTable {
                     to.ldc(slot.owner().replace('/', '.'));
                     to.ldc(field.substring(slot.owner().length() + 1));
                     to.ldc(binaryName(slot.store())).loadConstant(slot.index());
-                    to.invokestatic(TABLE, "addPerProcess", ADD_STATIC);
+                    to.invokestatic(TABLE, "addPerProcess", ADD_PER_PROCESS_TYPE);
                 });
         to.return_();
     }
 
     private static String binaryName(ClassDesc type) {
-        return Replacements.internal(type).replace('/', '.');
+        return Replacements.internalName(type).replace('/', '.');
     }
 }

@@ -24,12 +24,13 @@ import java.util.Set;
 /// The other statements, which register native methods or shared secrets, run once per JVM.
 final class Reinitialiser {
 
-    static final String METHOD = "faultline$initialise";
+    static final String METHOD_NAME = "faultline$initialise";
 
-    private static final MethodTypeDesc BEGIN =
+    private static final MethodTypeDesc BEGIN_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_int);
-    private static final MethodTypeDesc END = BEGIN.changeReturnType(ConstantDescs.CD_void);
-    private static final MethodTypeDesc FAIL =
+    private static final MethodTypeDesc END_TYPE =
+            BEGIN_TYPE.changeReturnType(ConstantDescs.CD_void);
+    private static final MethodTypeDesc FAIL_TYPE =
             MethodTypeDesc.of(
                     ConstantDescs.CD_Throwable, ConstantDescs.CD_Throwable, ConstantDescs.CD_int);
 
@@ -44,14 +45,14 @@ final class Reinitialiser {
     /// Returns the class with the method, or unchanged if it has no listed field.
     static ClassModel addTo(ClassModel type, PerProcessStatics statics) {
         var name = type.thisClass().asInternalName();
-        if (statics.listed(name).isEmpty()) {
+        if (statics.listedFields(name).isEmpty()) {
             return type;
         }
-        var reinitialiser = new Reinitialiser(type, statics.listed(name));
+        var reinitialiser = new Reinitialiser(type, statics.listedFields(name));
         var adding =
                 ClassTransform.endHandler(to ->
                         to.withMethodBody(
-                                METHOD,
+                                METHOD_NAME,
                                 ConstantDescs.MTD_void,
                                 reinitialiser.flags(),
                                 code -> reinitialiser.emit(code, statics.slotOf(name))));
@@ -71,7 +72,7 @@ final class Reinitialiser {
     }
 
     private void emit(CodeBuilder to, int slot) {
-        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "begin", BEGIN);
+        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "begin", BEGIN_TYPE);
         to.ifThen(Opcode.IFEQ, CodeBuilder::return_);
         var start = to.newBoundLabel();
         to.nop(); // An exception handler must cover at least one instruction.
@@ -79,26 +80,27 @@ final class Reinitialiser {
             if (element instanceof FieldInstruction write
                     && write.opcode() == Opcode.PUTSTATIC
                     && !isListed(write)) {
-                PerProcessStatics.discard(to, write.typeSymbol());
+                PerProcessStatics.emitPop(to, write.typeSymbol());
             } else if (!(element instanceof ReturnInstruction)) {
                 to.with(element);
             }
         }
         var end = to.newBoundLabel();
-        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "end", END).return_();
+        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "end", END_TYPE).return_();
         to.exceptionCatchAll(start, end, to.newBoundLabel());
-        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "fail", FAIL).athrow();
+        to.loadConstant(slot).invokestatic(PerProcessStatics.STORE, "fail", FAIL_TYPE).athrow();
     }
 
     /// Listing `<clinit>` as a field keeps every statement.
     private List<CodeElement> statements() {
         boolean isWhole = fields.contains(ConstantDescs.CLASS_INIT_NAME);
         return type.methods().stream()
-                .filter(InitialiserHooks::is)
+                .filter(InitialiserHooks::isStaticInitialiser)
                 .flatMap(method -> method.code().stream())
                 .flatMap(code ->
                         new InitialiserStatements(code)
-                                        .containing(it -> isWhole || usesField(it, new HashSet<>()))
+                                        .statementsContaining(
+                                                it -> isWhole || usesField(it, new HashSet<>()))
                                         .stream())
                 .toList();
     }

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class Replacements {
 
     /// The caller name that stands for all application classes.
-    public static final String PROGRAMS = "programs";
+    public static final String APPLICATION_CALLER = "programs";
 
     private static final String MATH = "java/lang/Math";
     private static final String IN_PLACE_OF = "Lio/faultline/jdk/InPlaceOf;";
@@ -48,7 +48,7 @@ public final class Replacements {
     private static final String OWN_FIELDS = "io/faultline/jdk/OwnFields";
 
     /// The methods of `Math` whose results vary between processors. Programs use `StrictMath`.
-    private static final Pattern INEXACT =
+    private static final Pattern INEXACT_MATH_METHODS =
             Pattern.compile("a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log10|log1p|pow");
 
     private final Map<String, List<Replacement>> members = new HashMap<>();
@@ -56,7 +56,7 @@ public final class Replacements {
     private final Map<String, List<Replacement>> classes = new HashMap<>();
 
     /// The methods to add to JDK classes, by class name.
-    private final Map<String, List<Replacement>> additions = new HashMap<>();
+    private final Map<String, List<Replacement>> addedMethods = new HashMap<>();
 
     /// The full names of the static fields annotated with `@OwnField`.
     private final List<String> ownFields;
@@ -65,12 +65,12 @@ public final class Replacements {
 
     /// The replacement of one member or class.
     ///
-    /// @param what a human-readable name of the original
+    /// @param replacedName a human-readable name of the original
     /// @param in the name prefix of the calling classes to which it applies; empty for all
     /// @param except the calling classes to which it does not apply
     /// @param forPrograms whether only threads of programs call it
     record Replacement(
-            String what,
+            String replacedName,
             String in,
             List<String> except,
             boolean forPrograms,
@@ -78,12 +78,12 @@ public final class Replacements {
             String name,
             MethodTypeDesc type) {
 
-        private boolean concerns(String caller) {
-            return (in.isEmpty() || isIn(caller, in))
-                    && except.stream().noneMatch(place -> isIn(caller, place));
+        private boolean appliesTo(String caller) {
+            return (in.isEmpty() || isInScope(caller, in))
+                    && except.stream().noneMatch(place -> isInScope(caller, place));
         }
 
-        private static boolean isIn(String caller, String place) {
+        private static boolean isInScope(String caller, String place) {
             return caller.equals(place)
                     || caller.startsWith(place)
                             && (place.endsWith(".") || caller.charAt(place.length()) == '$');
@@ -114,9 +114,9 @@ public final class Replacements {
         statics = new PerProcessStatics(ownFields, declaringClass);
         for (var bytes : added.values()) {
             var type = ClassFile.of().parse(bytes);
-            places(type).forEach(place -> add(type, place));
+            annotatedTargets(type).forEach(place -> add(type, place));
             for (var method : type.methods()) {
-                places(method).forEach(place -> add(type, method, place));
+                annotatedTargets(method).forEach(place -> add(type, method, place));
                 annotations(
                                 method,
                                 Attributes.runtimeInvisibleAnnotations(),
@@ -129,8 +129,8 @@ public final class Replacements {
 
     private void add(ClassModel type, MethodModel method, Annotation addedTo) {
         var to = (AnnotationValue.OfClass) addedTo.elements().getFirst().value();
-        additions
-                .computeIfAbsent(internal(to.classSymbol()), _ -> new ArrayList<>())
+        addedMethods
+                .computeIfAbsent(internalName(to.classSymbol()), _ -> new ArrayList<>())
                 .add(
                         new Replacement(
                                 "",
@@ -146,7 +146,7 @@ public final class Replacements {
         classes.computeIfAbsent(place.type, _ -> new ArrayList<>())
                 .add(
                         new Replacement(
-                                "new " + place.type.replace('/', '.') + where(place),
+                                "new " + place.type.replace('/', '.') + scopeSuffix(place),
                                 place.in,
                                 place.except,
                                 place.forPrograms,
@@ -161,7 +161,7 @@ public final class Replacements {
         members.computeIfAbsent(place.type + "." + name, _ -> new ArrayList<>())
                 .add(
                         new Replacement(
-                                place.type.replace('/', '.') + "." + name + where(place),
+                                place.type.replace('/', '.') + "." + name + scopeSuffix(place),
                                 place.in,
                                 place.except,
                                 place.forPrograms,
@@ -170,17 +170,17 @@ public final class Replacements {
                                 method.methodTypeSymbol()));
     }
 
-    private static String where(Place place) {
+    private static String scopeSuffix(Place place) {
         return place.in.isEmpty() ? "" : " in " + place.in;
     }
 
-    private static Stream<Place> places(AttributedElement element) {
+    private static Stream<Place> annotatedTargets(AttributedElement element) {
         return annotations(
                         element,
                         Attributes.runtimeInvisibleAnnotations(),
                         RuntimeInvisibleAnnotationsAttribute::annotations,
                         IN_PLACE_OF)
-                .map(Replacements::place);
+                .map(Replacements::parseTarget);
     }
 
     /// Returns the annotations of a type, unwrapping the container of repeated ones.
@@ -194,10 +194,10 @@ public final class Replacements {
                 .flatMap(annotation ->
                         annotation.className().equalsString(kind)
                                 ? Stream.of(annotation)
-                                : repeated(annotation, kind));
+                                : unwrapRepeated(annotation, kind));
     }
 
-    private static Stream<Annotation> repeated(Annotation container, String kind) {
+    private static Stream<Annotation> unwrapRepeated(Annotation container, String kind) {
         return container.className().equalsString(kind.replace(";", "$All;"))
                 ? ((AnnotationValue.OfArray) container.elements().getFirst().value())
                         .values().stream()
@@ -205,7 +205,7 @@ public final class Replacements {
                 : Stream.empty();
     }
 
-    private static Place place(Annotation annotation) {
+    private static Place parseTarget(Annotation annotation) {
         var values = new HashMap<String, AnnotationValue>();
         for (AnnotationElement element : annotation.elements()) {
             values.put(element.name().stringValue(), element.value());
@@ -215,7 +215,7 @@ public final class Replacements {
         return new Place(
                 type == null
                         ? text(values.get("type")).replace('.', '/')
-                        : internal(type.classSymbol()),
+                        : internalName(type.classSymbol()),
                 text(values.get("member")),
                 text(values.get("in")),
                 except == null
@@ -229,54 +229,60 @@ public final class Replacements {
         return value == null ? "" : ((AnnotationValue.OfString) value).stringValue();
     }
 
-    static String internal(ClassDesc type) {
+    static String internalName(ClassDesc type) {
         var descriptor = type.descriptorString();
         return descriptor.substring(1, descriptor.length() - 1);
     }
 
     /// A quick pre-check of whether a member has any replacement.
-    boolean concern(String owner, String member) {
+    boolean hasReplacement(String owner, String member) {
         return members.containsKey(owner + "." + member);
     }
 
-    boolean concern(String type) {
+    boolean hasReplacement(String type) {
         return classes.containsKey(type);
     }
 
     /// Returns the replacement of a member.
     ///
-    /// @param caller the full name of the calling class, or [#PROGRAMS]
+    /// @param caller the full name of the calling class, or [#APPLICATION_CALLER]
     /// @param type the type of a static method, of an instance method with the receiver as its
     ///   first parameter, or of a getter for a field
     Optional<Replacement> of(String caller, String owner, String member, MethodTypeDesc type) {
-        if (owner.equals(MATH) && INEXACT.matcher(member).matches()) {
+        if (owner.equals(MATH) && INEXACT_MATH_METHODS.matcher(member).matches()) {
             var strict = ClassDesc.of(StrictMath.class.getName());
-            return caller.equals(PROGRAMS)
+            return caller.equals(APPLICATION_CALLER)
                     ? Optional.of(
                             new Replacement(
-                                    member, PROGRAMS, List.of(), false, strict, member, type))
+                                    member,
+                                    APPLICATION_CALLER,
+                                    List.of(),
+                                    false,
+                                    strict,
+                                    member,
+                                    type))
                     : Optional.empty();
         }
-        return narrowest(
+        return mostSpecific(
                 members.getOrDefault(owner + "." + member, List.of()).stream()
-                        .filter(it -> isFor(it.type, type)),
+                        .filter(it -> isCompatible(it.type, type)),
                 caller);
     }
 
-    private static boolean isFor(MethodTypeDesc ours, MethodTypeDesc theirs) {
+    private static boolean isCompatible(MethodTypeDesc ours, MethodTypeDesc theirs) {
         if (ours.parameterCount() != theirs.parameterCount()
-                || !isFor(ours.returnType(), theirs.returnType())) {
+                || !isCompatible(ours.returnType(), theirs.returnType())) {
             return false;
         }
         for (int i = 0; i < ours.parameterCount(); i++) {
-            if (!isFor(ours.parameterType(i), theirs.parameterType(i))) {
+            if (!isCompatible(ours.parameterType(i), theirs.parameterType(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean isFor(ClassDesc ours, ClassDesc theirs) {
+    private static boolean isCompatible(ClassDesc ours, ClassDesc theirs) {
         return ours.equals(theirs) || ours.equals(ConstantDescs.CD_Object) && !theirs.isPrimitive();
     }
 
@@ -286,7 +292,7 @@ public final class Replacements {
         for (var owner : ownersByMember.getOrDefault(member, Set.of())) {
             var declarer = ClassDesc.ofInternalName(owner);
             var full = isStatic ? type : type.insertParameterTypes(0, declarer);
-            if (of(PROGRAMS, owner, member, full).isPresent()
+            if (of(APPLICATION_CALLER, owner, member, full).isPresent()
                     && isInherited(owner, member, type, isStatic)) {
                 return Optional.of(declarer);
             }
@@ -326,18 +332,18 @@ public final class Replacements {
     }
 
     /// Returns the class to instantiate or extend instead of a JDK class.
-    Optional<Replacement> ofClass(String caller, String type) {
-        return narrowest(classes.getOrDefault(type, List.of()).stream(), caller);
+    Optional<Replacement> classReplacement(String caller, String type) {
+        return mostSpecific(classes.getOrDefault(type, List.of()).stream(), caller);
     }
 
-    private static Optional<Replacement> narrowest(Stream<Replacement> all, String caller) {
-        return all.filter(it -> it.concerns(caller))
+    private static Optional<Replacement> mostSpecific(Stream<Replacement> all, String caller) {
+        return all.filter(it -> it.appliesTo(caller))
                 .max(Comparator.comparingInt(it -> it.in.length()));
     }
 
     /// Returns the methods to add to a JDK class.
-    List<Replacement> addedTo(String type) {
-        return additions.getOrDefault(type, List.of());
+    List<Replacement> methodsAddedTo(String type) {
+        return addedMethods.getOrDefault(type, List.of());
     }
 
     PerProcessStatics statics() {

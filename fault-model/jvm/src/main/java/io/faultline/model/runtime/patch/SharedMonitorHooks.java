@@ -26,7 +26,7 @@ import java.util.OptionalInt;
 final class SharedMonitorHooks implements CodeTransform {
 
     private static final ClassDesc MONITORS = ClassDesc.of("io.faultline.jdk.SharedMonitors");
-    private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(CD_Object, CD_Object);
+    private static final MethodTypeDesc HOOK_TYPE = MethodTypeDesc.of(CD_Object, CD_Object);
 
     private final CodeModel original;
 
@@ -34,7 +34,7 @@ final class SharedMonitorHooks implements CodeTransform {
     private List<Instruction> instructions;
 
     /// The index of the latest `monitorenter` among them.
-    private int entry = -1;
+    private int monitorEnterIndex = -1;
 
     /// @param original the code before any transformation; none may add a `monitorenter` earlier
     SharedMonitorHooks(CodeModel original) {
@@ -44,16 +44,16 @@ final class SharedMonitorHooks implements CodeTransform {
     @Override
     public void accept(CodeBuilder to, CodeElement element) {
         if (element instanceof MonitorInstruction it && it.opcode() == Opcode.MONITORENTER) {
-            findNextEntry();
-            variable().stream()
-                    .filter(this::isOnlyForExits)
+            findNextMonitorEnter();
+            monitorVariableSlot().stream()
+                    .filter(this::isReadOnlyByMonitorExit)
                     .forEach(slot ->
-                            to.invokestatic(MONITORS, "toEnter", OF_OBJECT).dup().astore(slot));
+                            to.invokestatic(MONITORS, "toEnter", HOOK_TYPE).dup().astore(slot));
         }
         to.with(element);
     }
 
-    private void findNextEntry() {
+    private void findNextMonitorEnter() {
         if (instructions == null) {
             instructions =
                     original.elementStream()
@@ -63,17 +63,17 @@ final class SharedMonitorHooks implements CodeTransform {
                             .toList();
         }
         do {
-            entry++;
-        } while (instructions.get(entry).opcode() != Opcode.MONITORENTER);
+            monitorEnterIndex++;
+        } while (instructions.get(monitorEnterIndex).opcode() != Opcode.MONITORENTER);
     }
 
     /// javac and scalac emit `dup, astore` before the `monitorenter`, and kotlinc `astore, aload`.
-    private OptionalInt variable() {
-        if (entry < 2) {
+    private OptionalInt monitorVariableSlot() {
+        if (monitorEnterIndex < 2) {
             return OptionalInt.empty();
         }
-        var first = instructions.get(entry - 2);
-        var second = instructions.get(entry - 1);
+        var first = instructions.get(monitorEnterIndex - 2);
+        var second = instructions.get(monitorEnterIndex - 1);
         if (first.opcode() == Opcode.DUP && second instanceof StoreInstruction store) {
             return OptionalInt.of(store.slot());
         }
@@ -85,8 +85,8 @@ final class SharedMonitorHooks implements CodeTransform {
     }
 
     /// Whether only `monitorexit` reads a variable until it is assigned again.
-    private boolean isOnlyForExits(int slot) {
-        for (int i = entry + 1; i < instructions.size() - 1; i++) {
+    private boolean isReadOnlyByMonitorExit(int slot) {
+        for (int i = monitorEnterIndex + 1; i < instructions.size() - 1; i++) {
             if (instructions.get(i) instanceof StoreInstruction store && store.slot() == slot) {
                 break;
             }

@@ -18,15 +18,16 @@ import java.util.Set;
 /// the scheduler must know. See `ClassInitialisers` and `ClassLoading` in `java.lang`.
 final class UpcallHooks {
 
-    static final ClassDesc LOADING = ClassDesc.of("java.lang.ClassLoading");
+    static final ClassDesc CLASS_LOADING = ClassDesc.of("java.lang.ClassLoading");
     static final ClassDesc INITIALISERS = ClassDesc.of("java.lang.ClassInitialisers");
-    static final MethodTypeDesc OF_CLASS = MethodTypeDesc.of(CD_void, CD_Class);
+    static final MethodTypeDesc INITIALISER_HOOK_TYPE = MethodTypeDesc.of(CD_void, CD_Class);
 
     private static final ClassDesc LIMITATIONS = ClassDesc.of("io.faultline.jdk.Limitations");
-    private static final String ENTRY = "loadClass(Ljava/lang/String;)Ljava/lang/Class;";
+    private static final String LOAD_CLASS_SIGNATURE =
+            "loadClass(Ljava/lang/String;)Ljava/lang/Class;";
     private static final Set<String> LOADING_METHODS =
             Set.of(
-                    ENTRY,
+                    LOAD_CLASS_SIGNATURE,
                     "loadClass(Ljava/lang/String;Z)Ljava/lang/Class;",
                     "findClass(Ljava/lang/String;)Ljava/lang/Class;");
 
@@ -40,26 +41,26 @@ final class UpcallHooks {
 
     /// Whether a method has the signature that the JVM calls directly.
     static boolean isLoaderEntry(MethodModel method) {
-        return loadsClasses(method) && ENTRY.equals(signature(method));
+        return loadsClasses(method) && LOAD_CLASS_SIGNATURE.equals(signature(method));
     }
 
     private static String signature(MethodModel method) {
         return method.methodName().stringValue() + method.methodType().stringValue();
     }
 
-    static CodeTransform aroundLoading() {
+    static CodeTransform classLoadingHooks() {
         return EntryExitTransform.of(
                 TypeKind.INT,
-                to -> to.invokestatic(LOADING, "begin", MethodTypeDesc.of(CD_int)),
-                to -> to.invokestatic(LOADING, "end", MethodTypeDesc.of(CD_void, CD_int)));
+                to -> to.invokestatic(CLASS_LOADING, "begin", MethodTypeDesc.of(CD_int)),
+                to -> to.invokestatic(CLASS_LOADING, "end", MethodTypeDesc.of(CD_void, CD_int)));
     }
 
-    static CodeTransform aroundInitialiser(MethodModel method) {
+    static CodeTransform initialiserHooks(MethodModel method) {
         var type = method.parent().orElseThrow().thisClass();
         return EntryExitTransform.of(
                 TypeKind.REFERENCE,
-                to -> to.ldc(type).dup().invokestatic(INITIALISERS, "begin", OF_CLASS),
-                to -> to.invokestatic(INITIALISERS, "end", OF_CLASS),
+                to -> to.ldc(type).dup().invokestatic(INITIALISERS, "begin", INITIALISER_HOOK_TYPE),
+                to -> to.invokestatic(INITIALISERS, "end", INITIALISER_HOOK_TYPE),
                 to ->
                         to.dup()
                                 .invokestatic(

@@ -62,20 +62,20 @@ class InitialiserStatementsTest {
             throws IOException {
         var initialiser =
                 JdkStaticsTest.parse(Sample.class).methods().stream()
-                        .filter(InitialiserHooks::is)
+                        .filter(InitialiserHooks::isStaticInitialiser)
                         .findFirst()
                         .orElseThrow();
         var code =
                 new InitialiserStatements(initialiser.code().orElseThrow())
-                        .containing(it -> field.equals(written(it)));
+                        .statementsContaining(it -> field.equals(writtenFieldName(it)));
         assertThat(
                         code.stream()
-                                .map(InitialiserStatementsTest::written)
+                                .map(InitialiserStatementsTest::writtenFieldName)
                                 .filter(it -> !it.isEmpty()))
                 .containsExactly(writes.split(" "));
     }
 
-    private static String written(Object element) {
+    private static String writtenFieldName(Object element) {
         return element instanceof FieldInstruction write && write.opcode() == Opcode.PUTSTATIC
                 ? write.name().stringValue()
                 : "";

@@ -21,7 +21,7 @@ class JdkStaticsTest {
     @Test
     void everyMutableStaticIsPerProcessOrReviewed() {
         var jdk = new InstalledJdk();
-        var perProcess = new ArrayList<>(FieldList.read(PerProcessStatics.LIST));
+        var perProcess = new ArrayList<>(FieldList.read(PerProcessStatics.FIELD_LIST_RESOURCE));
         perProcess.removeIf(field -> field.endsWith(".<clinit>"));
         perProcess.addAll(new Replacements(AddedClasses.classes()).ownFields());
         var decided = new ArrayList<>(perProcess);

@@ -30,13 +30,13 @@ import java.util.regex.Pattern;
 /// A field is reported unless it is final, its value is immutable, and its initialiser does not
 /// read the environment. The analysis is conservative with two exceptions: it misses a write to an
 /// array by a method that did not read the field itself, and it follows calls from an initialiser
-/// only [#DEPTH] levels deep.
+/// only [#MAX_CALL_DEPTH] levels deep.
 final class MutableStatics {
 
-    private static final int DEPTH = 3;
+    private static final int MAX_CALL_DEPTH = 3;
 
     /// Methods whose result depends on the process, the machine or the time.
-    private static final Pattern ENVIRONMENT =
+    private static final Pattern ENVIRONMENT_METHODS =
             Pattern.compile(
                     "java/lang/System\\.(getPropert.*|getenv|nanoTime|currentTimeMillis|getLogger)"
                         + "|java/lang/(Boolean\\.getBoolean|Integer\\.getInteger|Long\\.getLong)"
@@ -53,15 +53,15 @@ final class MutableStatics {
     private final Map<String, ClassModel> classes = new TreeMap<>();
     private final Map<String, List<String>> subtypes = new HashMap<>();
     private final Map<String, MethodModel> methods = new HashMap<>();
-    private final Map<String, Boolean> reading = new HashMap<>();
+    private final Map<String, Boolean> readsEnvironmentCache = new HashMap<>();
     private final Set<String> writtenArrays = new HashSet<>();
     private final Set<String> immutableTypes;
-    private final Set<String> perProcess;
-    private final SortedMap<String, String> found = new TreeMap<>();
+    private final Set<String> perProcessFields;
+    private final SortedMap<String, String> reasonsByField = new TreeMap<>();
 
     private MutableStatics(
-            List<ClassModel> all, Set<String> immutableTypes, Set<String> perProcess) {
-        this.perProcess = perProcess;
+            List<ClassModel> all, Set<String> immutableTypes, Set<String> perProcessFields) {
+        this.perProcessFields = perProcessFields;
         this.immutableTypes = immutableTypes;
         all.forEach(this::index);
         all.forEach(this::inspect);
@@ -73,7 +73,7 @@ final class MutableStatics {
     /// @param perProcess fields that count as environment: a shared value must not derive from them
     static SortedMap<String, String> of(
             List<ClassModel> all, Set<String> immutableTypes, Set<String> perProcess) {
-        return new MutableStatics(all, immutableTypes, perProcess).found;
+        return new MutableStatics(all, immutableTypes, perProcess).reasonsByField;
     }
 
     private void index(ClassModel type) {
@@ -86,7 +86,7 @@ final class MutableStatics {
         }
         for (var method : type.methods()) {
             methods.put(name + "." + method.methodName() + method.methodType(), method);
-            if (!InitialiserHooks.is(method)) {
+            if (!InitialiserHooks.isStaticInitialiser(method)) {
                 findArrayWrites(method);
             }
         }
@@ -101,13 +101,13 @@ final class MutableStatics {
                 arrays.add(read);
             } else if (instruction instanceof ArrayStoreInstruction store) {
                 arrays.stream()
-                        .filter(it -> holds(it.typeSymbol(), store.typeKind()))
+                        .filter(it -> hasElementKind(it.typeSymbol(), store.typeKind()))
                         .forEach(it -> writtenArrays.add(name(it)));
             }
         }
     }
 
-    private static boolean holds(ClassDesc array, TypeKind element) {
+    private static boolean hasElementKind(ClassDesc array, TypeKind element) {
         var kind = TypeKind.from(array.componentType());
         return element == (kind == TypeKind.BOOLEAN ? TypeKind.BYTE : kind);
     }
@@ -116,8 +116,8 @@ final class MutableStatics {
         var producers = new HashMap<String, Instruction>();
         var configured = new HashSet<String>();
         type.methods().stream()
-                .filter(InitialiserHooks::is)
-                .forEach(initialiser -> trace(initialiser, producers, configured));
+                .filter(InitialiserHooks::isStaticInitialiser)
+                .forEach(initialiser -> traceProducers(initialiser, producers, configured));
         for (var field : type.fields()) {
             if (!field.flags().has(AccessFlag.STATIC)
                     || field.flags().has(AccessFlag.SYNTHETIC)
@@ -128,18 +128,18 @@ final class MutableStatics {
                     type.thisClass().asInternalName().replace('/', '.') + "." + field.fieldName();
             var what = field.fieldTypeSymbol().displayName();
             if (!field.flags().has(AccessFlag.FINAL)) {
-                found.put(name, "non-final " + what);
+                reasonsByField.put(name, "non-final " + what);
             } else if (configured.contains(name)) {
-                found.put(name, "environment-dependent " + what);
+                reasonsByField.put(name, "environment-dependent " + what);
             } else if (writtenArrays.contains(name) || !isImmutable(field, producers.get(name))) {
-                found.put(name, "mutable " + what);
+                reasonsByField.put(name, "mutable " + what);
             }
         }
     }
 
     /// Records the instruction that produces each field's value, and which values may depend on the
     /// environment: directly, or through a local variable or branch after it was read.
-    private void trace(
+    private void traceProducers(
             MethodModel initialiser, Map<String, Instruction> producers, Set<String> configured) {
         boolean hasRead = false;
         boolean depends = false;
@@ -154,10 +154,12 @@ final class MutableStatics {
                     depends = false;
                 }
                 case FieldInstruction read -> {
-                    depends |= configured.contains(name(read)) || perProcess.contains(name(read));
+                    depends |=
+                            configured.contains(name(read))
+                                    || perProcessFields.contains(name(read));
                     hasRead |= depends;
                 }
-                case InvokeInstruction call when readsEnvironment(call, DEPTH) -> {
+                case InvokeInstruction call when readsEnvironment(call, MAX_CALL_DEPTH) -> {
                     hasRead = true;
                     depends = true;
                 }
@@ -171,13 +173,13 @@ final class MutableStatics {
     private boolean readsEnvironment(InvokeInstruction call, int depth) {
         var name = call.owner().asInternalName() + "." + call.name();
         var key = name + call.type() + depth;
-        var known = reading.get(key);
+        var known = readsEnvironmentCache.get(key);
         if (known == null) {
             var method = methods.get(name + call.type());
             known =
-                    ENVIRONMENT.matcher(name).matches()
+                    ENVIRONMENT_METHODS.matcher(name).matches()
                             || depth > 0 && method != null && readsEnvironment(method, depth - 1);
-            reading.put(key, known);
+            readsEnvironmentCache.put(key, known);
         }
         return known;
     }
@@ -187,7 +189,7 @@ final class MutableStatics {
                 .anyMatch(it ->
                         it instanceof InvokeInstruction call && readsEnvironment(call, depth)
                                 || it instanceof FieldInstruction read
-                                        && perProcess.contains(name(read)));
+                                        && perProcessFields.contains(name(read)));
     }
 
     private boolean isImmutable(FieldModel field, Instruction producer) {
@@ -215,7 +217,7 @@ final class MutableStatics {
     /// Whether the instances of a type and of all its subtypes are immutable.
     private boolean isImmutable(ClassDesc type, Set<String> visited) {
         return type.isPrimitive()
-                || !type.isArray() && isImmutable(Replacements.internal(type), visited);
+                || !type.isArray() && isImmutable(Replacements.internalName(type), visited);
     }
 
     private boolean isImmutable(String type, Set<String> visited) {
